@@ -11,8 +11,6 @@ constexpr Duration skip_after_call = std::chrono::seconds{1};
 
 }  // namespace
 
-void Cutoff::skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
-
 void Cutoff::on_join_call(TimePoint now) { skippable_until_ = now + skip_after_call; }
 
 void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {

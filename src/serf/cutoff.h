@@ -5,6 +5,7 @@
 
 #include <gossipod/serf/types.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <optional>
 
@@ -29,7 +30,7 @@ class Cutoff {
   // Messages from before the start are wanted, unless they are skipped.
   void allow_replay() { replays_ = true; }
   // Ignores everything before `ltime` that gossip or a push-pull brings.
-  void skip_to(LamportTime ltime);
+  void skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
   void on_join_call(TimePoint now);
   // Also ignores what multicast brings, if it is before `ltime` and was sent before now, and not
   // long after the call.

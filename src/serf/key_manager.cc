@@ -4,14 +4,11 @@
 
 #include <algorithm>
 #include <array>
-#include <set>
 
 #include "base/key_text.h"
 #include "serf/codec.h"
 #include "swim/common/digest.h"
 #include "swim/common/formulas.h"
-#include "swim/members/merge_rule.h"
-#include "wire/codec.h"
 
 namespace gossipod::serf {
 namespace {
@@ -77,6 +74,8 @@ void KeyManager::begin() {
   });
   if (!asked) return finish(asked.error());
   round_ = round;
+  for (const std::string& name : returning_)
+    if (const swim::Identity* who = find_left(name)) on_join(*who);
   context_.call_in(announcement_time(context_), [this, round] {
     round->has_waited = true;
     if (round == round_) end_if_complete();
@@ -84,20 +83,29 @@ void KeyManager::begin() {
 }
 
 void KeyManager::on_join(const swim::Identity& who) {
+  if (find_left(who.name()) == nullptr) returning_.erase(std::string{who.name()});
   if (!round_ || round_->answered.contains(who.name())) return;
   round_->silent.emplace(who.name());
   if (round_->lists || history_.own_change_holds())
     queries_.repeat(round_->ltime, {who.endpoint(), who.name()});
 }
 
-// A member that returns is listed as gone until its refutation arrives, so no digest shows it.
-void KeyManager::on_join_exchange(const wire::PushPull& remote) {
-  for (wire::Records records{remote}; const auto record = records.next();) {
-    const auto known = context_.node.find(record->name);
-    const bool is_alive = record->state == static_cast<std::int64_t>(MemberState::alive);
-    if (is_alive && known && swim::is_gone(context_.node.member(*known).state))
-      expects_return_until_ = context_.now + announcement_time(context_);
-  }
+void KeyManager::expect_return() {
+  expects_return_until_ = context_.now + announcement_time(context_);
+}
+
+void KeyManager::on_join_intent(const std::string& name) {
+  const swim::Identity* const who = find_left(name);
+  if (who == nullptr) return;
+  returning_.insert(name);
+  context_.call_in(10 * announcement_time(context_), [this, name] { returning_.erase(name); });
+  on_join(*who);
+}
+
+const swim::Identity* KeyManager::find_left(std::string_view name) const {
+  const auto known = context_.node.find(name);
+  const auto member = known ? context_.node.member(*known) : swim::MemberView{};
+  return member.state == MemberState::left ? member.identity : nullptr;
 }
 
 void KeyManager::count(Round& round, const Reply& reply) const {
@@ -149,8 +157,7 @@ void KeyManager::end() {
   KeyReport& report = round.report;
   report.nodes = report.responses = round.answered.size();
   for (const std::string& name : round.silent) {
-    const auto known = context_.node.find(name);
-    if (known && context_.node.member(*known).state == MemberState::left) continue;
+    if (find_left(name) != nullptr && !returning_.contains(name)) continue;
     report.messages[name] = "no response";
     report.silent.push_back(name);
     ++report.nodes;

@@ -5,6 +5,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -23,7 +24,10 @@ class KeyManager {
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
   // Includes a new member in the running operation.
   void on_join(const swim::Identity& who);
-  void on_join_exchange(const wire::PushPull& remote);
+  // A member that returns is listed as gone until it refutes that. The signs of a return are a join
+  // that adds no member, a record of the earlier process that overrides the join, and the intent.
+  void expect_return();
+  void on_join_intent(const std::string& name);
 
   // Returns false if this is not a key query.
   bool take(const Event& query);
@@ -44,12 +48,14 @@ class KeyManager {
   void count(Round& round, const Reply& reply) const;
   void end_if_complete();
   void end();
+  [[nodiscard]] const swim::Identity* find_left(std::string_view name) const;
   void finish(Result<KeyReport> outcome);
 
   Context& context_;
   Queries& queries_;
-  std::deque<Job> jobs_;          // the first one is running
-  std::shared_ptr<Round> round_;  // null while no query is running
+  std::deque<Job> jobs_;                          // the first one is running
+  std::shared_ptr<Round> round_;                  // null while no query is running
+  std::set<std::string, std::less<>> returning_;  // left members that have announced a join
   TimePoint expects_return_until_ = TimePoint::min();
   std::vector<KeyOrder> orders_;
   KeyHistory history_{context_};

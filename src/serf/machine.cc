@@ -3,7 +3,6 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <type_traits>
 
 #include "base/long_timeouts.h"
 #include "serf/codec.h"
@@ -93,9 +92,11 @@ void Machine::settle(TimePoint now, bool answered) {
   context_.now = now;
   events_.on_turn();
   do {
+    const auto joins = context_.stats.member_joins;
     while (auto event = node().poll_event()) on_node_event(*std::move(event));
     // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {})) {
+      if (join && context_.stats.member_joins == joins) keys_.expect_return();
       merge(as_bytes(state), join && answered);
     }
     if (!before_join_.empty() && !awaits_first_join()) release_early_events();
@@ -138,6 +139,7 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::leave:
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
+      keys_.expect_return();
       // A reporter that is no member has announced the failure, so a restart need not expect it.
       if (event.kind == Kind::dead && event.other && roster_.find(event.other->name()) == nullptr)
         context_.record(event.who->name(), {}, Status::none);
@@ -155,19 +157,6 @@ void Machine::on_node_event(swim::Event event) {
   node_events_.push(std::move(event));
 }
 
-// Returns false if the message is not an M. New messages are forwarded with unknown fields intact.
-template <class M, class Part>
-bool Machine::offer(Bytes message, Part& part, BroadcastQueue* queue) {
-  const auto decoded = decode<M>(message);
-  if (!decoded) return false;
-  if constexpr (std::is_void_v<decltype(part.take(*decoded))>) {
-    part.take(*decoded);
-  } else if (part.take(*decoded)) {
-    context_.enqueue(*queue, message);
-  }
-  return true;
-}
-
 bool Machine::awaits_first_join() const {
   const auto skips_old = [](const Joining& one) {
     return one.skip != UserEvents::Skip::nothing && one.running();
@@ -178,6 +167,8 @@ bool Machine::awaits_first_join() const {
 void Machine::on_message(const swim::Event& event) {
   const Bytes message = event.payload;
   if (message.empty()) return;
+  ++context_.stats.messages_received;
+  context_.stats.messages_received_bytes += message.size();
   // An event can overtake the first join reply, which defines the old events. Gossip repeats the
   // new ones, but multicast does not.
   const bool too_early = message[0] == UserEvent::type && awaits_first_join();
@@ -186,22 +177,15 @@ void Machine::on_message(const swim::Event& event) {
     if (before_join_.empty()) context_.call_in(join_reply_wait, [this] { release_early_events(); });
     return before_join_.push_back(event);
   }
-  if (too_early && !event.multicast_at) return count_message(message);
-  take_message(event);
+  if (!too_early || event.multicast_at) take_message(event);
 }
 
 void Machine::release_early_events() {
   for (const swim::Event& event : std::exchange(before_join_, {})) take_message(event);
 }
 
-void Machine::count_message(Bytes message) {
-  ++context_.stats.messages_received;
-  context_.stats.messages_received_bytes += message.size();
-}
-
 void Machine::take_message(const swim::Event& event) {
   const Bytes message = event.payload;
-  count_message(message);
   const auto copy_with = [&](Bytes rest) {
     if (event.multicast_at) return Copy::of(Path::multicast, event.multicast_at);
     Copy copy{Path::gossip, read_age(rest, event.arrived, event.from)};
@@ -212,9 +196,17 @@ void Machine::take_message(const swim::Event& event) {
     events_.take(*user, message, copy_with(user->rest));
   } else if (const auto query = decode<Query>(message)) {
     queries_.take(*query, message, copy_with(query->rest));
-  } else if (!offer<JoinIntent>(message, roster_, &context_.intent_queue) &&
-             !offer<LeaveIntent>(message, roster_, &context_.intent_queue) &&
-             !offer<QueryResponse>(message, queries_) && !offer<Relay>(message, queries_)) {
+  } else if (const auto join = decode<JoinIntent>(message)) {
+    if (!roster_.take(*join)) return;
+    context_.enqueue(context_.intent_queue, message);  // with unknown fields intact
+    keys_.on_join_intent(std::string{join->node});
+  } else if (const auto leave = decode<LeaveIntent>(message)) {
+    if (roster_.take(*leave)) context_.enqueue(context_.intent_queue, message);
+  } else if (const auto response = decode<QueryResponse>(message)) {
+    queries_.take(*response);
+  } else if (const auto relay = decode<Relay>(message)) {
+    queries_.take(*relay);
+  } else {
     context_.drop("message", "malformed, or unknown message type");
   }
 }
@@ -358,7 +350,6 @@ bool Machine::accept_alive(const swim::IdentityFields& claimed) noexcept {
 }
 
 std::string Machine::refuse_merge(const wire::PushPull& remote) noexcept {
-  keys_.on_join_exchange(remote);
   return vetoes_ == nullptr ? std::string{} : vetoes_->refuse_merge(remote);
 }
 

@@ -101,15 +101,12 @@ class Machine final : private swim::Delegate {
 
   void on_node_event(swim::Event event);
   void on_message(const swim::Event& event);
-  void count_message(Bytes message);
   void take_message(const swim::Event& event);
   void release_early_events();
   void take_held(Bytes message, const Copy& copy);
   void on_missed(const swim::Event& event);
   void flush_broadcasters();
   [[nodiscard]] bool awaits_first_join() const;
-  template <class M, class Part>
-  bool offer(Bytes message, Part& part, BroadcastQueue* queue = nullptr);
   void on_query(Event query);
   void merge(Bytes remote, bool we_join);
   void end_leave_gap();

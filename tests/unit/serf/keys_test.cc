@@ -326,6 +326,46 @@ TEST_F(SerfKeys, ARotationReachesAMemberThatHasJustReturned) {
   }
 }
 
+// The others' record of its leave overrides the join, until the member hears of it and refutes it.
+TEST_F(SerfKeys, ARotationReachesAMemberThatHasReturnedThroughASeedThatNeverKnewIt) {
+  for (int round = 0; round < 40; ++round) {
+    nodes.clear();
+    start_cluster(3);
+    ASSERT_TRUE(n(3).leave(5s));
+    nodes.erase(3);
+    pass(2s);
+    start(4);
+    join(4);
+    pass(2s);
+    start(3);
+    for (const int other : {1, 2, 4})
+      loop->cut_datagrams(n(other).node().local_endpoint(), n(3).node().local_endpoint());
+    join(3, 4);
+    pass(round * 10ms);
+    loop->heal_all();
+    ASSERT_EQ(run(KeyAction::install, 1), "") << round;
+    ASSERT_EQ(report.responses, 4U) << round;
+    ASSERT_EQ(run(KeyAction::use, 1), "") << round;
+    ASSERT_EQ(run(KeyAction::remove, 0), "") << round;
+    ASSERT_EQ(n(3).node().keys(), std::vector<std::vector<std::uint8_t>>{key(1)}) << round;
+  }
+}
+
+// Serf can take seconds to refute its leave. Until then, only its join intent shows its return.
+TEST_F(SerfKeys, ACommandAwaitsALeftMemberThatHasAnnouncedAJoin) {
+  start_cluster(3);
+  ASSERT_TRUE(n(3).leave(5s));
+  nodes.erase(3);
+  pass(10s);
+  auto seed = *Gossipod::start(*config.with_name("seed").with_addr(address(9)).build(), parts);
+  ASSERT_TRUE(seed.send_to(n(1).node().local_endpoint(), encode(JoinIntent{100, "n3"})));
+  pass(2s);
+  EXPECT_EQ(run(KeyAction::install, 1), "2/3 nodes reported success");
+  EXPECT_EQ(report.silent, Texts{"n3"});
+  pass(10s);
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+}
+
 // They ignore queries whose Lamport time is far behind theirs.
 TEST_F(SerfKeys, ARepeatedCommandSucceedsAfterAMergeWithAMuchBusierCluster) {
   start_cluster(2);
