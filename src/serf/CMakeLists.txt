@@ -8,5 +8,5 @@ gossipod_layer(serf UNIT serf
   DEFINES $<$<BOOL:${GOSSIPOD_WITH_RE2}>:GOSSIPOD_WITH_RE2>
   SOURCES
     broadcast_queue.cc broadcaster.cc coalescer.cc context.cc cutoff.cc history.cc
-    key_history.cc key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc pattern.cc
-    queries.cc rejoin.cc roster.cc snapshot.cc types.cc user_events.cc vivaldi.cc)
+    key_audience.cc key_history.cc key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc
+    pattern.cc queries.cc rejoin.cc roster.cc snapshot.cc types.cc user_events.cc vivaldi.cc)

@@ -7,8 +7,6 @@
 
 #include "base/key_text.h"
 #include "serf/codec.h"
-#include "swim/common/digest.h"
-#include "swim/common/formulas.h"
 
 namespace gossipod::serf {
 namespace {
@@ -16,13 +14,6 @@ namespace {
 // Indexed by KeyAction.
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
-
-constexpr std::size_t exchanges_max = 8;  // of state, at once
-
-// How long gossip may need to announce a join.
-Duration announcement_time(const Context& context) {
-  return context.config.gossip_interval * swim::retransmit_limit(5, context.node.live_members());
-}
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -40,12 +31,8 @@ std::string first_names(const std::map<std::string, std::string>& messages) {
 struct KeyManager::Round {
   LamportTime ltime = 0;
   bool lists = false;
-  std::set<std::string, std::less<>> silent{}, answered{};
   KeyReport report{};
-  // A responder may have accepted a join that this node has not heard of. These are the digests of
-  // members that do not match `answered`, each with a responder to exchange state with, if any.
-  std::map<std::uint64_t, std::string> views{};
-  bool has_waited = false;
+  bool has_waited = false;  // for the announcement of joins
 };
 
 void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done) {
@@ -61,63 +48,37 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const bool lists = job.action == KeyAction::use || job.action == KeyAction::list;
-  const auto round = std::make_shared<Round>(Round{queries_.time(), lists, {context_.config.name}});
-  for (const swim::Identity* other : context_.node.live_peers())
-    round->silent.emplace(other->name());
+  const auto round = std::make_shared<Round>(Round{queries_.time(), lists});
   const auto action = static_cast<std::size_t>(lists ? KeyAction::list : job.action);
   const std::string request = encode(KeyRequest{lists ? as_bytes("") : job.key->bytes()});
   const auto asked = queries_.ask(key_queries[action], request, {}, [this, round](auto reply) {
     if (round != round_) return;
     if (!reply) return end();
-    if (!reply->ack) count(*round, *reply);
+    if (!reply->ack) count(*reply);
     end_if_complete();
   });
   if (!asked) return finish(asked.error());
   round_ = round;
-  for (const std::string& name : returning_)
-    if (const swim::Identity* who = find_left(name)) on_join(*who);
-  context_.call_in(announcement_time(context_), [this, round] {
+  audience_.begin();
+  context_.call_in(audience_.announcement_time(), [this, round] {
     round->has_waited = true;
     if (round == round_) end_if_complete();
   });
 }
 
-void KeyManager::on_join(const swim::Identity& who) {
-  if (find_left(who.name()) == nullptr) returning_.erase(std::string{who.name()});
-  if (!round_ || round_->answered.contains(who.name())) return;
-  round_->silent.emplace(who.name());
+void KeyManager::repeat_to(const swim::Identity& newcomer) {
   if (round_->lists || history_.own_change_holds())
-    queries_.repeat(round_->ltime, {who.endpoint(), who.name()});
+    queries_.repeat(round_->ltime, {newcomer.endpoint(), newcomer.name()});
 }
 
-void KeyManager::expect_return() {
-  expects_return_until_ = context_.now + announcement_time(context_);
-}
-
-void KeyManager::on_join_intent(const std::string& name) {
-  const swim::Identity* const who = find_left(name);
-  if (who == nullptr) return;
-  returning_.insert(name);
-  context_.call_in(10 * announcement_time(context_), [this, name] { returning_.erase(name); });
-  on_join(*who);
-}
-
-const swim::Identity* KeyManager::find_left(std::string_view name) const {
-  const auto known = context_.node.find(name);
-  const auto member = known ? context_.node.member(*known) : swim::MemberView{};
-  return member.state == MemberState::left ? member.identity : nullptr;
-}
-
-void KeyManager::count(Round& round, const Reply& reply) const {
-  KeyReport& report = round.report;
-  round.silent.erase(reply.from);
-  round.answered.insert(reply.from);
+void KeyManager::count(const Reply& reply) {
+  KeyReport& report = round_->report;
   KeyResponse response =
       decode<KeyResponse>(as_bytes(reply.payload))
           .value_or(KeyResponse{.message = "Failed to decode key query response"});
-  const std::uint64_t view = wire::Reader{response.rest}.unsigned_integer(UINT64_MAX);
-  const bool may_exchange = view != 0 && round.views.size() < exchanges_max;  // 0: it sent none
-  round.views.emplace(view, may_exchange ? reply.from : "");
+  wire::Reader rest{response.rest};
+  const KeyAudience::Digest digest = rest.unsigned_integer(UINT64_MAX);
+  audience_.on_response(reply.from, rest.ok() ? std::optional{digest} : std::nullopt);
   if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
     const bool has = std::ranges::count(items(response.keys), std::string_view{key}) > 0;
@@ -137,31 +98,18 @@ void KeyManager::count(Round& round, const Reply& reply) const {
 }
 
 void KeyManager::end_if_complete() {
-  Round& round = *round_;
-  if (!round.silent.empty()) return;
-  std::uint64_t all = 0;
-  for (const std::string& name : round.answered) all += swim::common_hash(name);
-  round.views.erase(all);
-  // A responder that only lacks one member hides none.
-  for (const std::string& name : round.answered)
-    if (round.answered.size() > 1) round.views.erase(all - swim::common_hash(name));
-  if (round.views.empty() || round.has_waited) return end();
-  for (auto& [view, responder] : round.views) {
-    if (!responder.empty())
-      context_.node.push_pull_with(context_.now, std::exchange(responder, {}));
-  }
+  if (!audience_.all_responded()) return;
+  if (round_->has_waited || audience_.is_confirmed()) return end();
+  audience_.ask_for_unknown_members();
 }
 
 void KeyManager::end() {
   Round round = std::move(*std::exchange(round_, nullptr));
   KeyReport& report = round.report;
-  report.nodes = report.responses = round.answered.size();
-  for (const std::string& name : round.silent) {
-    if (find_left(name) != nullptr && !returning_.contains(name)) continue;
-    report.messages[name] = "no response";
-    report.silent.push_back(name);
-    ++report.nodes;
-  }
+  report.responses = audience_.responses();
+  report.silent = audience_.end();
+  report.nodes = report.responses + report.silent.size();
+  for (const std::string& name : report.silent) report.messages[name] = "no response";
   // After a merge, they may ignore this node's queries as too old until it has their clock.
   if (!report.silent.empty()) context_.node.push_pull_with(context_.now, report.silent.front());
   const std::string of_all = "/" + std::to_string(report.nodes) + " nodes reported ";
@@ -221,12 +169,10 @@ bool KeyManager::take(const Event& query) {
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
   if (!history_.on_result(query, outcome, orders_)) return;
-  std::uint64_t view = swim::common_hash(context_.config.name);
-  for (const swim::Identity* other : context_.node.live_peers())
-    view += swim::common_hash(other->name());
-  const std::string rest = wire::write_string([&](auto& out) { out.unsigned_integer(view); });
-  KeyResponse response{.result = outcome.has_value()};
-  if (context_.now >= expects_return_until_) response.rest = as_bytes(rest);
+  std::string rest;
+  if (const auto digest = audience_.digest())
+    rest = wire::write_string([&](auto& out) { out.unsigned_integer(*digest); });
+  KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(rest)};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();
   const auto sent = queries_.respond(query, encode(response));

@@ -5,11 +5,11 @@
 #include <deque>
 #include <functional>
 #include <memory>
-#include <set>
 #include <span>
 #include <string>
 #include <vector>
 
+#include "serf/key_audience.h"
 #include "serf/key_history.h"
 #include "serf/queries.h"
 
@@ -22,12 +22,7 @@ class KeyManager {
   KeyManager(Context& context, Queries& queries) : context_{context}, queries_{queries} {}
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
-  // Includes a new member in the running operation.
-  void on_join(const swim::Identity& who);
-  // A member that returns is listed as gone until it refutes that. The signs of a return are a join
-  // that adds no member, a record of the earlier process that overrides the join, and the intent.
-  void expect_return();
-  void on_join_intent(const std::string& name);
+  [[nodiscard]] KeyAudience& audience() { return audience_; }
 
   // Returns false if this is not a key query.
   bool take(const Event& query);
@@ -45,18 +40,17 @@ class KeyManager {
   struct Round;
 
   void begin();
-  void count(Round& round, const Reply& reply) const;
+  void repeat_to(const swim::Identity& newcomer);
+  void count(const Reply& reply);
   void end_if_complete();
   void end();
-  [[nodiscard]] const swim::Identity* find_left(std::string_view name) const;
   void finish(Result<KeyReport> outcome);
 
   Context& context_;
   Queries& queries_;
-  std::deque<Job> jobs_;                          // the first one is running
-  std::shared_ptr<Round> round_;                  // null while no query is running
-  std::set<std::string, std::less<>> returning_;  // left members that have announced a join
-  TimePoint expects_return_until_ = TimePoint::min();
+  std::deque<Job> jobs_;          // the first one is running
+  std::shared_ptr<Round> round_;  // null while no query is running
+  KeyAudience audience_{context_, [this](const swim::Identity& who) { repeat_to(who); }};
   std::vector<KeyOrder> orders_;
   KeyHistory history_{context_};
 };

@@ -92,11 +92,14 @@ void Machine::settle(TimePoint now, bool answered) {
   context_.now = now;
   events_.on_turn();
   do {
-    const auto joins = context_.stats.member_joins;
-    while (auto event = node().poll_event()) on_node_event(*std::move(event));
+    bool has_new_member = false;
+    while (auto event = node().poll_event()) {
+      has_new_member |= event->kind == swim::Event::Kind::join;
+      on_node_event(*std::move(event));
+    }
     // Merge Serf's state only after the membership updates of the same push-pull.
     for (const auto& [state, join] : std::exchange(remote_states_, {})) {
-      if (join && context_.stats.member_joins == joins) keys_.expect_return();
+      if (join && !has_new_member) keys_.audience().expect_return();
       merge(as_bytes(state), join && answered);
     }
     if (!before_join_.empty() && !awaits_first_join()) release_early_events();
@@ -131,7 +134,7 @@ void Machine::on_node_event(swim::Event event) {
       break;
     case Kind::join:
       roster_.on_join(*event.who);
-      keys_.on_join(*event.who);
+      keys_.audience().on_join(*event.who);
       break;
     case Kind::update:
       roster_.on_update(*event.who);
@@ -139,7 +142,7 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::leave:
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
-      keys_.expect_return();
+      keys_.audience().expect_return();
       // A reporter that is no member has announced the failure, so a restart need not expect it.
       if (event.kind == Kind::dead && event.other && roster_.find(event.other->name()) == nullptr)
         context_.record(event.who->name(), {}, Status::none);
@@ -199,7 +202,7 @@ void Machine::take_message(const swim::Event& event) {
   } else if (const auto join = decode<JoinIntent>(message)) {
     if (!roster_.take(*join)) return;
     context_.enqueue(context_.intent_queue, message);  // with unknown fields intact
-    keys_.on_join_intent(std::string{join->node});
+    keys_.audience().on_join_intent(std::string{join->node});
   } else if (const auto leave = decode<LeaveIntent>(message)) {
     if (roster_.take(*leave)) context_.enqueue(context_.intent_queue, message);
   } else if (const auto response = decode<QueryResponse>(message)) {

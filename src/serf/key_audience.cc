@@ -1,0 +1,97 @@
+#include "serf/key_audience.h"
+
+#include "swim/common/digest.h"
+#include "swim/common/formulas.h"
+
+namespace gossipod::serf {
+
+Duration KeyAudience::announcement_time() const {
+  constexpr int gossip_rounds = 5;  // in a small cluster
+  return context_.config.gossip_interval *
+         swim::retransmit_limit(gossip_rounds, context_.node.live_members());
+}
+
+std::optional<KeyAudience::Digest> KeyAudience::digest() const {
+  if (context_.now < expects_return_until_) return std::nullopt;
+  Digest sum = swim::common_hash(context_.config.name);
+  for (const swim::Identity* other : context_.node.live_peers())
+    sum += swim::common_hash(other->name());
+  return sum;
+}
+
+void KeyAudience::on_join(const swim::Identity& who) {
+  returning_.erase(std::string{who.name()});
+  await(who);
+}
+
+void KeyAudience::on_join_intent(const std::string& name) {
+  constexpr int announcements_to_refute = 10;  // after that, the member is taken to have failed
+  const swim::Identity* const who = find_left(name);
+  if (who == nullptr) return;
+  returning_.insert(name);
+  context_.call_in(announcements_to_refute * announcement_time(),
+                   [this, name] { returning_.erase(name); });
+  await(*who);
+}
+
+const swim::Identity* KeyAudience::find_left(std::string_view name) const {
+  const auto known = context_.node.find(name);
+  const auto member = known ? context_.node.member(*known) : swim::MemberView{};
+  return member.state == MemberState::left ? member.identity : nullptr;
+}
+
+void KeyAudience::begin() {
+  roll_ = Roll{.silent = {context_.config.name}};
+  for (const swim::Identity* other : context_.node.live_peers())
+    roll_->silent.emplace(other->name());
+  for (const std::string& name : returning_)
+    if (const swim::Identity* who = find_left(name)) await(*who);
+}
+
+void KeyAudience::await(const swim::Identity& who) {
+  if (!roll_ || roll_->answered.contains(who.name())) return;
+  roll_->silent.emplace(who.name());
+  on_newcomer_(who);
+}
+
+void KeyAudience::on_response(const std::string& from, std::optional<Digest> digest) {
+  constexpr std::size_t exchanges_max = 8;
+  roll_->silent.erase(from);
+  roll_->answered.insert(from);
+  if (digest) {
+    roll_->digests.emplace(*digest, roll_->digests.size() < exchanges_max ? from : "");
+  } else {
+    roll_->lacks_digest = true;
+  }
+}
+
+std::map<KeyAudience::Digest, std::string> KeyAudience::unexplained_digests() const {
+  Digest all = 0;
+  for (const std::string& name : roll_->answered) all += swim::common_hash(name);
+  auto digests = roll_->digests;
+  digests.erase(all);
+  // A responder that only lacks one member hides none.
+  for (const std::string& name : roll_->answered) digests.erase(all - swim::common_hash(name));
+  return digests;
+}
+
+bool KeyAudience::is_confirmed() const {
+  return !roll_->lacks_digest && unexplained_digests().empty();
+}
+
+void KeyAudience::ask_for_unknown_members() {
+  for (const auto& [digest, responder] : unexplained_digests()) {
+    if (!responder.empty()) context_.node.push_pull_with(context_.now, responder);
+    roll_->digests[digest].clear();
+  }
+}
+
+std::vector<std::string> KeyAudience::end() {
+  std::vector<std::string> missing;
+  for (const std::string& name : roll_->silent)
+    if (find_left(name) == nullptr || returning_.contains(name)) missing.push_back(name);
+  roll_.reset();
+  return missing;
+}
+
+}  // namespace gossipod::serf
