@@ -38,10 +38,16 @@ void Acceptor::accept() {
     ClientSocket client{watch_.get_executor()};
     std::error_code error;
     client.assign({own.storage.ss_family, 0}, descriptor, error);
-    if (error) ::close(descriptor);
-    if (!error) client.non_blocking(true, error);
-    error ? on_error_(own.failure("accept", "assign", error.value()))
-          : on_client_(std::move(client), own.is_unix() ? own : peer);
+    if (error) {
+      ::close(descriptor);
+    } else {
+      client.non_blocking(true, error);
+    }
+    if (error) {
+      on_error_(own.failure("accept", "assign", error.value()));
+    } else {
+      on_client_(std::move(client), own.is_unix() ? own : peer);
+    }
   } else if (errno != EAGAIN && errno != EINTR && errno != ECONNABORTED) {
     // Probably out of descriptors. The connection stays queued, so retrying now would spin.
     on_error_(own.failure("accept", "accept4", errno));

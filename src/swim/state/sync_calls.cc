@@ -88,9 +88,12 @@ std::optional<Result<void>> SyncCalls::advance(TimePoint now, Call& call) const 
 void SyncCalls::settle(TimePoint now) {
   for (auto call = calls_.begin(); call != calls_.end();) {
     const auto outcome = advance(now, *call);
-    if (outcome)
-      context_.done(call->operation, *outcome ? std::nullopt : std::optional{outcome->error()});
-    call = outcome ? calls_.erase(call) : call + 1;
+    if (!outcome) {
+      ++call;
+      continue;
+    }
+    context_.done(call->operation, *outcome ? std::nullopt : std::optional{outcome->error()});
+    call = calls_.erase(call);
   }
 }
 

@@ -138,11 +138,15 @@ void Session::handle(const LeaveRequest&) {
         const auto self = weak.lock();
         if (!self) return backend.shut_down();
         self->answer(left ? "" : error_text(left.error()));
-        if (self->shutdown_timer_) return;
-        // Go's client may fail if the response and the EOF arrive together, so it closes first.
-        self->shutdown_timer_.emplace(self->context_.io, std::chrono::seconds{1})
-            .async_wait([connection = self->connection_](const auto&) { connection->close(); });
+        self->await_disconnect();
       });
+}
+
+// Go's client may report an error if the response and the EOF arrive together, so it closes first.
+void Session::await_disconnect() {
+  if (shutdown_timer_) return;
+  shutdown_timer_.emplace(context_.io, std::chrono::seconds{1});
+  shutdown_timer_->async_wait([connection = connection_](const auto&) { connection->close(); });
 }
 
 void Session::handle(const ForceLeaveRequest& request) {

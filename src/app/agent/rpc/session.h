@@ -87,6 +87,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   void handle(const NextStateRequest& request);
   SerfAsync::Done<std::string> answer_json();
 
+  void await_disconnect();
   void run_key_action(const std::string& title, serf::KeyAction action, std::string base64);
   void forward_replies(std::uint64_t seq, const Serf::Query& query);
   std::uint64_t remember_query(const serf::Event& query);
