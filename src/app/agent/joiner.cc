@@ -33,8 +33,7 @@ std::string seed_failures(const JoinReport& report) {
   std::string text = "no other agent answered";
   for (const JoinReport::Seed& seed : report.seeds) {
     if (!seed.error) continue;
-    const std::string why = to_string(*seed.error);
-    text += "; " + (why.starts_with(seed.address) ? why : seed.address + ": " + why);
+    text += "; " + seed.address + ": " + without_address(to_string(*seed.error), seed.address);
   }
   return text;
 }
