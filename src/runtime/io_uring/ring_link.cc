@@ -138,7 +138,7 @@ bool RingLink::take_datagrams(TimePoint now) {
 
 // Others have had all buffers. Among thousands of links it may be so in every turn.
 bool RingLink::take_directly(TimePoint now) {
-  Datagrams& spare = ring_loop().spare_datagrams();
+  Datagrams& spare = ring_loop().datagrams();
   const auto batch = receive_batch(spare, now);
   errors_ += spare.take_errors();
   if (!batch.empty() && sink() != nullptr) sink()->on_packets(now, batch);

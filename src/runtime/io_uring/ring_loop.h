@@ -31,7 +31,6 @@
 #include "runtime/io_uring/ring_user.h"
 #include "runtime/io_uring/send_slots.h"
 #include "runtime/io_uring/wake_up.h"
-#include "runtime/sockets/datagrams.h"
 #include "runtime/sockets/fd.h"
 #include "runtime/sockets/socket_loop.h"
 
@@ -68,8 +67,6 @@ class RingLoop final : private Reactor, public SocketLoop {
 
   // --- Datagrams
   [[nodiscard]] ReceivedDatagrams& received() { return received_; }
-  // For links that found no buffer there.
-  [[nodiscard]] Datagrams& spare_datagrams() { return spare_; }
   [[nodiscard]] BufferPool& stream_buffers() { return stream_buffers_; }
   // Null if there is no room even after what is there was submitted.
   [[nodiscard]] const msghdr* copy(int family, const TxDatagram& datagram);
@@ -99,7 +96,6 @@ class RingLoop final : private Reactor, public SocketLoop {
   RingOptions options_;
   // Before the ring, because the kernel writes into them for as long as there is one.
   ReceivedDatagrams received_;
-  Datagrams spare_;
   BufferPool stream_buffers_;
   SendSlots slots_;
   std::unique_ptr<Ring> ring_;  // null: the loop has ended

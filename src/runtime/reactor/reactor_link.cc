@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "runtime/reactor/reactor_loop.h"
 #include "runtime/reactor/reactor_stream.h"
+#include "runtime/sockets/socket_loop.h"
 
 namespace gossipod::runtime {
 
@@ -32,7 +32,7 @@ void ReactorLink::Listener::on_ready(bool, bool) {
   link_.turn_now();
 }
 
-ReactorLink::ReactorLink(ReactorLoop& loop, Sink& sink, Sockets sockets, std::uint32_t slot)
+ReactorLink::ReactorLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uint32_t slot)
     : SocketLink{loop, sink, std::move(sockets), slot}, engine_{loop} {}
 
 Result<void> ReactorLink::start() {
@@ -54,7 +54,7 @@ void ReactorLink::on_stream_ready(const std::shared_ptr<SocketStream>& stream) {
 
 void ReactorLink::turn_now() {
   const auto self = shared_from_this();
-  ReactorLoop::Turn on{engine_};
+  SocketLoop::Turn on{engine_};
   turn(engine_.now());
 }
 

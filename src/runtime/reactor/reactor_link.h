@@ -14,11 +14,9 @@
 
 namespace gossipod::runtime {
 
-class ReactorLoop;
-
 class ReactorLink final : public SocketLink {
  public:
-  ReactorLink(ReactorLoop& loop, Sink& sink, Sockets sockets, std::uint32_t slot);
+  ReactorLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uint32_t slot);
   Result<void> start() override;
   std::size_t send(std::span<const TxDatagram> batch) override;
   void on_stream_ready(const std::shared_ptr<SocketStream>& stream) override;
@@ -49,7 +47,7 @@ class ReactorLink final : public SocketLink {
                                                           const Endpoint& peer) override;
   void turn_now();
 
-  ReactorLoop& engine_;   // only while attached
+  SocketLoop& engine_;    // only while attached
   bool failing_ = false;  // taking datagrams: tried again a little later
   Listener datagrams_{*this};
   Listener connections_{*this};

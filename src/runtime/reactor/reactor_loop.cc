@@ -2,14 +2,21 @@
 
 #include <utility>
 
-#include "runtime/reactor/reactor_loop.h"
+#include "runtime/reactor/reactor_link.h"
 #include "runtime/sockets/handles.h"
+#include "runtime/sockets/socket_loop.h"
 
 namespace gossipod::runtime {
 
-class SocketEngine::Impl final : public ReactorLoop {
+class SocketEngine::Impl final : public SocketLoop {
  public:
-  using ReactorLoop::ReactorLoop;
+  using SocketLoop::SocketLoop;
+
+  Result<std::shared_ptr<SocketLink>> attach(const LinkOptions& options, Sink& sink) {
+    return enter_link(options, sink, [&](Sockets sockets, std::uint32_t slot) {
+      return std::make_shared<ReactorLink>(*this, sink, std::move(sockets), slot);
+    });
+  }
 };
 
 SocketEngine::SocketEngine(Reactor& reactor) : impl_{std::make_shared<Impl>(reactor)} {}

@@ -60,9 +60,4 @@ void Lingerers::on_deadline(TimePoint now) {
   }
 }
 
-void Lingerers::reset_all() {
-  for (const Waiting& waiting : waiting_) waiting.stream->reset();
-  waiting_.clear();
-}
-
 }  // namespace gossipod::runtime

@@ -32,7 +32,7 @@ class Lingerers final : public SocketStream::Owner {
     return waiting_.empty() ? never : waiting_.front().until;
   }
   void on_stream_ready(const std::shared_ptr<SocketStream>& stream) override;
-  void reset_all();
+  void reset_all() { on_deadline(never); }
 
  private:
   struct Waiting {

@@ -25,6 +25,7 @@
 #include "base/slots.h"
 #include "runtime/deadline_heap.h"
 #include "runtime/fork_mark.h"
+#include "runtime/sockets/datagrams.h"
 #include "runtime/sockets/lingerers.h"
 #include "runtime/sockets/socket_link.h"
 #include "runtime/sockets/sockets.h"
@@ -78,6 +79,7 @@ class SocketLoop : public std::enable_shared_from_this<SocketLoop> {
   static constexpr std::size_t stream_buffer_bytes = 64 << 10;
   [[nodiscard]] Reactor& reactor() { return reactor_; }
   [[nodiscard]] MutableBytes stream_buffer() { return {stream_buffer_.get(), stream_buffer_bytes}; }
+  [[nodiscard]] Datagrams& datagrams() { return datagrams_; }
   [[nodiscard]] Entropy& entropy() { return *entropy_; }
   // A closed stream with something left to send.
   // False if another one had to make room.
@@ -126,6 +128,7 @@ class SocketLoop : public std::enable_shared_from_this<SocketLoop> {
   std::unordered_map<const Sink*, Turnable*> sinks_;  // only searched
 
   std::unique_ptr<std::uint8_t[]> stream_buffer_;
+  Datagrams datagrams_;
   Lingerers lingerers_;
   std::unique_ptr<Entropy> entropy_;
   std::map<int, std::shared_ptr<ForeignWatch>> foreign_;
