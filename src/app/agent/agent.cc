@@ -63,9 +63,10 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
 // --- Startup
 
 Result<int> Agent::run() {
-  discovery_.set_listeners({[this](const auto& changes) { on_service_changes(changes); },
-                            [this](const View& view) { unit_.on_view(view); }});
-  const auto addresses = discovery_.start(node_, setup_.config, backend_);
+  const auto addresses =
+      discovery_.start(node_, setup_.config, backend_,
+                       {[this](const auto& changes) { on_service_changes(changes); },
+                        [this](const View& view) { unit_.on_view(view); }});
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
   telemetry_.start(settings_);

@@ -72,7 +72,7 @@ TEST(DiscoveryThread, RespondsWhileTheProtocolHangs) {
   const Config config =
       *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).with_state(true).build();
   Serf node = *Serf::start(config, {}, nullptr, parts);
-  const std::string address = discovery.start(node, config, backend)->front().second;
+  const std::string address = discovery.start(node, config, backend, {})->front().second;
   EXPECT_EQ(status_of(address, "/livez"), "200");
 
   blocker->on = true;
@@ -98,7 +98,7 @@ TEST(DiscoveryThread, ABacklogOfEventsDoesNotDisplaceAReachQuery) {
   ServiceDiscovery discovery{io, log, settings, parts};
   const Config config = *ConfigBuilder{}.with_name("a").with_addr("127.0.0.1").with_port(0).build();
   Serf node = *Serf::start(config, {}, nullptr, parts);
-  ASSERT_TRUE(discovery.start(node, config, backend));
+  ASSERT_TRUE(discovery.start(node, config, backend, {}));
   auto asked = node.query(reach_query, "", {.nodes = {"a"}, .timeout = 60s});
   std::optional<serf::Event> query = node.next_event(60s);
   while (query && query->kind != serf::Event::Kind::query) query = node.next_event(60s);

@@ -46,18 +46,16 @@ Result<void> ServiceDiscovery::check(const Settings& settings) {
 }
 
 Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
-                                                            rpc::Backend&) {
+                                                            rpc::Backend&, Listeners listeners) {
   if (const auto checked = check(state_->settings); !checked) return checked.error();
   State& s = *state_;
+  s.listeners = std::move(listeners);
   s.status = std::make_unique<ViewStatus>(s.io, node, config, s.settings, [&s](const View& view) {
     asio::post(s.io, [&s, view] { s.listeners.view(view); });
   });
   return Addresses{};
 }
 
-void ServiceDiscovery::set_listeners(Listeners listeners) {
-  state_->listeners = std::move(listeners);
-}
 void ServiceDiscovery::on_progress(JoinProgress progress) { state_->status->on_progress(progress); }
 
 // NOLINTBEGIN(readability-convert-member-functions-to-static): both builds share the header

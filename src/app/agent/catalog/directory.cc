@@ -9,7 +9,6 @@ void Directory::put(MemberRecord member) {
   MemberRecord& known = place->second;
   if (!is_new) --counts_[static_cast<std::size_t>(known.state)];
   ++counts_[static_cast<std::size_t>(member.state)];
-  ++epoch_;
   if (is_new || known.is_served() != member.is_served() || known.endpoint != member.endpoint ||
       known.metadata != member.metadata)
     ++served_epoch_;
@@ -20,7 +19,6 @@ void Directory::erase(std::string_view name) {
   const auto place = members_.find(name);
   if (place == members_.end()) return;
   --counts_[static_cast<std::size_t>(place->second.state)];
-  ++epoch_;
   if (place->second.is_served()) ++served_epoch_;
   members_.erase(place);
 }

@@ -56,8 +56,6 @@ class Directory {
   [[nodiscard]] std::size_t live_count() const {
     return count(MemberState::alive) + count(MemberState::suspect);
   }
-  // Increases with every change.
-  [[nodiscard]] std::uint64_t epoch() const { return epoch_; }
   // Increases when the set of served members, or the address or tags of one of them, changes.
   [[nodiscard]] std::uint64_t served_epoch() const { return served_epoch_; }
 
@@ -68,7 +66,6 @@ class Directory {
  private:
   Members members_;
   std::array<std::size_t, 4> counts_{};
-  std::uint64_t epoch_ = 1;
   std::uint64_t served_epoch_ = 1;
   View view_;
 };

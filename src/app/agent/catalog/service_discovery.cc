@@ -120,8 +120,10 @@ serf::Tags ServiceDiscovery::tags(const Settings& settings) {
 }
 
 Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
-                                                            rpc::Backend& backend) {
+                                                            rpc::Backend& backend,
+                                                            Listeners listeners) {
   State& s = *state_;
+  s.listeners = std::move(listeners);
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
       new Context{s.io, s.agent_io, s.settings, config, node, *s.monitor, backend, s.log});
@@ -183,10 +185,6 @@ void ServiceDiscovery::on_delivered(const serf::Event& event, Receiver to) {
   EventDelays& delays = state_->context->delays;
   (to == Receiver::handler ? delays.handler : delays.rpc)
       .observe(std::chrono::steady_clock::now() - state_->notices->steady_time(event.at));
-}
-
-void ServiceDiscovery::set_listeners(Listeners listeners) {
-  state_->listeners = std::move(listeners);
 }
 
 void ServiceDiscovery::services(const std::string& name, bool all,

@@ -44,7 +44,8 @@ class ServiceDiscovery {
   [[nodiscard]] static serf::Tags tags(const Settings& settings);
 
   // Borrows all arguments until stop(). Errors name the offending config key.
-  Result<Addresses> start(const Serf& node, const Config& config, rpc::Backend& backend);
+  Result<Addresses> start(const Serf& node, const Config& config, rpc::Backend& backend,
+                          Listeners listeners);
   // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 
@@ -53,9 +54,6 @@ class ServiceDiscovery {
   // Returns true if the event is internal and must not reach event handlers or RPC streams.
   bool take(const serf::Event& event);
   void on_delivered(const serf::Event& event, Receiver to);
-
-  // Call before start().
-  void set_listeners(Listeners listeners);
 
   // The results are JSON. `done` may be called on any thread.
   void services(const std::string& name, bool all, const SerfAsync::Done<std::string>& done);
