@@ -46,7 +46,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
     GOSSIPOD_ASSERT(!opened->empty() && opened->size() <= datagram.size());
   }
   std::size_t header = 0;
-  if (envelope.check_stream_label(plain, header) == Envelope::LabelCheck::fine) {
+  if (envelope.check_label(plain, header) == Envelope::LabelCheck::fine) {
     GOSSIPOD_ASSERT(header <= plain.size());
   }
 

@@ -1,5 +1,7 @@
 #include <gossipod/prefix.h>
 
+#include <algorithm>
+
 #include "base/text.h"
 
 namespace gossipod::inline v0 {
@@ -11,22 +13,19 @@ Error bad(std::string_view text, const char* why) {
   return {.code = Errc::invalid_address, .field = "network", .detail = quote(text) + ": " + why};
 }
 
-// Whether the first `bits` are equal.
-bool same(const std::array<std::uint8_t, 16>& a, const std::array<std::uint8_t, 16>& b,
-          std::uint8_t bits) {
-  for (std::size_t i = 0; i < a.size() && i * 8 < bits; ++i) {
-    const std::size_t left = bits - i * 8;
-    const std::uint8_t mask =
-        left >= 8 ? std::uint8_t{0xff} : static_cast<std::uint8_t>(0xff << (8 - left));
-    if (((a[i] ^ b[i]) & mask) != 0) return false;
+// Returns `ip` with all but its first `bits` cleared.
+std::array<std::uint8_t, 16> masked(std::array<std::uint8_t, 16> ip, int bits) {
+  for (std::uint8_t& byte : ip) {
+    byte &= static_cast<std::uint8_t>(0xff00 >> std::clamp(bits, 0, 8));
+    bits -= 8;
   }
-  return true;
+  return ip;
 }
 
 }  // namespace
 
 bool Prefix::contains(const Endpoint& endpoint) const {
-  return endpoint.is_v4() == v4 && same(endpoint.ip, ip, bits);
+  return endpoint.is_v4() == v4 && masked(endpoint.ip, bits) == masked(ip, bits);
 }
 
 Result<Prefix> Prefix::parse(std::string_view given) {
@@ -42,14 +41,9 @@ Result<Prefix> Prefix::parse(std::string_view given) {
     return bad(text,
                v4 ? "the prefix length must be 0 to 32" : "the prefix length must be 0 to 128");
 
-  Prefix prefix{.ip = {}, .bits = static_cast<std::uint8_t>(bits + (v4 ? v4_bits : 0)), .v4 = v4};
-  for (std::size_t i = 0; i < prefix.ip.size(); ++i) {
-    prefix.ip[i] = base->ip[i];
-    // The bits behind the prefix are what remains when all before it are taken away.
-    const std::size_t before = i * 8 >= prefix.bits ? 0 : prefix.bits - i * 8;
-    const unsigned behind = before >= 8 ? 0 : 0xffu >> before;
-    if ((base->ip[i] & behind) != 0) return bad(text, "host bits must be zero");
-  }
+  const Prefix prefix{
+      .ip = base->ip, .bits = static_cast<std::uint8_t>(bits + (v4 ? v4_bits : 0)), .v4 = v4};
+  if (masked(prefix.ip, prefix.bits) != prefix.ip) return bad(text, "host bits must be zero");
   return prefix;
 }
 

@@ -8,6 +8,7 @@
 #include <gossipod/time.h>
 
 #include <array>
+#include <bit>
 #include <cstddef>
 #include <cstdint>
 #include <span>
@@ -24,14 +25,14 @@ class Rng {
   }
 
   constexpr std::uint64_t next() {
-    const std::uint64_t result = rotate(state_[1] * 5, 7) * 9;
+    const std::uint64_t result = std::rotl(state_[1] * 5, 7) * 9;
     const std::uint64_t shifted = state_[1] << 17;
     state_[2] ^= state_[0];
     state_[3] ^= state_[1];
     state_[1] ^= state_[2];
     state_[0] ^= state_[3];
     state_[2] ^= shifted;
-    state_[3] = rotate(state_[3], 45);
+    state_[3] = std::rotl(state_[3], 45);
     return result;
   }
 
@@ -63,9 +64,6 @@ class Rng {
   }
 
  private:
-  static constexpr std::uint64_t rotate(std::uint64_t value, int by) {
-    return (value << by) | (value >> (64 - by));
-  }
   std::array<std::uint64_t, 4> state_{};
 };
 

@@ -12,7 +12,6 @@ class Slots {
  public:
   // Returns a slot whose item is new, or is as release() has left it.
   std::uint32_t acquire() {
-    ++size_;
     if (free_.empty()) {
       items_.emplace_back();
       return static_cast<std::uint32_t>(items_.size() - 1);
@@ -29,19 +28,17 @@ class Slots {
   // Frees the slot, and returns its item for the caller to reset.
   T& release(std::uint32_t slot) {
     free_.push_back(slot);
-    --size_;
     return items_[slot];
   }
 
   [[nodiscard]] T& operator[](std::uint32_t slot) { return items_[slot]; }
   [[nodiscard]] const T& operator[](std::uint32_t slot) const { return items_[slot]; }
-  [[nodiscard]] std::size_t size() const { return size_; }
+  [[nodiscard]] std::size_t size() const { return items_.size() - free_.size(); }
   [[nodiscard]] const std::vector<T>& all() const { return items_; }  // also the free ones
 
  private:
   std::vector<T> items_;
   std::vector<std::uint32_t> free_;
-  std::size_t size_ = 0;
 };
 
 }  // namespace gossipod

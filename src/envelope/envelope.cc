@@ -34,13 +34,6 @@ void write_u32(std::uint32_t value, MutableBytes out) {
   for (std::size_t i = 0; i < 4; ++i) out[i] = static_cast<std::uint8_t>(value >> (24 - 8 * i));
 }
 
-// The header, or none at all; nothing if it is damaged.
-std::optional<Bytes> label_header(Bytes packet) {
-  if (packet.empty() || packet[0] != label_mark) return Bytes{};
-  if (packet.size() < 2 || packet[1] == 0 || packet.size() - 2 < packet[1]) return std::nullopt;
-  return packet.first(std::size_t{2} + packet[1]);
-}
-
 std::uint32_t checksum(Bytes bytes) {
   return static_cast<std::uint32_t>(::crc32_z(0, bytes.data(), bytes.size()));
 }
@@ -134,11 +127,9 @@ std::optional<Bytes> Envelope::unwrap(MutableBytes datagram, std::vector<std::ui
   };
   if (datagram.empty()) return drop(Counter::drop_empty);
 
-  const std::optional<Bytes> header = label_header(datagram);
-  if (!header) return drop(Counter::drop_label);
-  const std::string_view label = as_text(header->empty() ? *header : header->subspan(2));
-  if (!wants_label(label)) return drop(Counter::drop_label);
-  const MutableBytes inner = datagram.subspan(header->size());
+  std::size_t header_bytes = 0;
+  if (check_label(datagram, header_bytes) != LabelCheck::fine) return drop(Counter::drop_label);
+  const MutableBytes inner = datagram.subspan(header_bytes);
 
   Bytes packet = inner;
   if (opens()) {
@@ -198,7 +189,7 @@ bool Envelope::open_stream(Bytes header, Bytes sealed, LargeBytes& plain) {
   return false;
 }
 
-Envelope::LabelCheck Envelope::check_stream_label(Bytes start, std::size_t& header_bytes) const {
+Envelope::LabelCheck Envelope::check_label(Bytes start, std::size_t& header_bytes) const {
   header_bytes = 0;
   if (start.empty()) return LabelCheck::more;
   if (start[0] != label_mark) return wants_label({}) ? LabelCheck::fine : LabelCheck::refused;

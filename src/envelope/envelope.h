@@ -59,10 +59,10 @@ class Envelope {
   [[nodiscard]] LargeBytes wrap_stream(Bytes message, bool dialer, const Nonce& nonce);
   // The frame that follows its five bytes of header, opened into `plain`; false: not authentic.
   [[nodiscard]] bool open_stream(Bytes header, Bytes sealed, LargeBytes& plain);
-  // How the label at the start of an accepted stream is: more bytes needed, fine (with the bytes it
-  // takes up), or to be closed without a word.
+  // How the label at the start of a datagram or stream is: more bytes needed, fine (with the bytes
+  // it takes up), or to be closed without a word.
   enum class LabelCheck : std::uint8_t { more, fine, refused };
-  [[nodiscard]] LabelCheck check_stream_label(Bytes start, std::size_t& header_bytes) const;
+  [[nodiscard]] LabelCheck check_label(Bytes start, std::size_t& header_bytes) const;
 
   [[nodiscard]] Keyring& keyring() { return keyring_; }
   [[nodiscard]] std::size_t keys() const { return keyring_.size(); }

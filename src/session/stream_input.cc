@@ -125,7 +125,7 @@ StreamInput::Status StreamInput::advance() {
 
 bool StreamInput::take_label() {
   std::size_t header = 0;
-  switch (envelope_.check_stream_label(buffer_, header)) {
+  switch (envelope_.check_label(buffer_, header)) {
     case envelope::Envelope::LabelCheck::more:
       return wait();
     case envelope::Envelope::LabelCheck::refused:

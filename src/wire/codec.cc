@@ -12,17 +12,10 @@ namespace {
 
 constexpr Dialect memberlist{.reads_struct_as_array = true, .rejects_empty_key = true};
 
-// These three are flattened because GCC otherwise leaves calls in them that cost up to 80 %.
+// These two are flattened because GCC otherwise leaves calls in them that cost up to 80 %.
 template <class M>
 [[gnu::flatten]] void write_message(Writer& out, Type type, const M& message) {
   write_value<memberlist>(out.byte(static_cast<std::uint8_t>(type)), message);
-}
-
-template <class M>
-[[gnu::flatten]] std::size_t map_size(const M& message) {
-  Writer counter{{}};
-  write_value<memberlist>(counter, message);
-  return counter.needed();
 }
 
 template <class M>
@@ -69,12 +62,6 @@ void encode(Writer& out, const UserHeader& header) { write_message(out, Type::us
 void encode(Writer& out, const Compressed& message) {
   write_message(out, Type::compressed, message);
 }
-
-std::size_t encoded_size(const Alive& message) { return 1 + map_size(message); }
-std::size_t encoded_size(const Suspect& message) { return 1 + map_size(message); }
-std::size_t encoded_size(const Dead& message) { return 1 + map_size(message); }
-std::size_t encoded_size(const Record& record) { return map_size(record); }
-std::size_t encoded_size(const Compressed& message) { return 1 + map_size(message); }
 
 bool decode(Reader& in, Ping& message) { return read_struct(in, message); }
 bool decode(Reader& in, IndirectPing& message) { return read_struct(in, message); }

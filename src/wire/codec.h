@@ -57,13 +57,6 @@ struct Compressed {
 };
 void encode(Writer& out, const Compressed& message);
 
-// How many bytes encode() will write.
-[[nodiscard]] std::size_t encoded_size(const Alive& message);
-[[nodiscard]] std::size_t encoded_size(const Suspect& message);
-[[nodiscard]] std::size_t encoded_size(const Dead& message);
-[[nodiscard]] std::size_t encoded_size(const Record& record);
-[[nodiscard]] std::size_t encoded_size(const Compressed& message);
-
 // Bodies, after the type byte. On false the message is not to be used; if reader.incomplete(), more
 // bytes might have helped.
 [[nodiscard]] bool decode(Reader& in, Ping& message);

@@ -20,19 +20,8 @@ StreamReader::Status StreamReader::read(Bytes buffer) {
 
 StreamReader::Status StreamReader::read_stage(Bytes buffer) {
   switch (stage_) {
-    case Stage::type:
-      return read_type(buffer);
-    case Stage::body:
-      switch (type_) {
-        case Type::ping:
-          return read_body<Ping>(buffer);
-        case Type::ack:
-          return read_body<Ack>(buffer);
-        case Type::error:
-          return read_body<ErrorReply>(buffer);
-        default:
-          return read_header(buffer);
-      }
+    case Stage::start:
+      return read_start(buffer);
     case Stage::records:
       return read_records(buffer);
     case Stage::tail:
@@ -41,18 +30,20 @@ StreamReader::Status StreamReader::read_stage(Bytes buffer) {
   return Status::malformed;
 }
 
-StreamReader::Status StreamReader::read_type(Bytes buffer) {
+StreamReader::Status StreamReader::read_start(Bytes buffer) {
   if (buffer.empty()) return Status::more;
   type_ = static_cast<Type>(buffer[0]);
+  at_ = 1;
   switch (type_) {
     case Type::ping:
+      return read_body<Ping>(buffer);
     case Type::ack:
+      return read_body<Ack>(buffer);
+    case Type::error:
+      return read_body<ErrorReply>(buffer);
     case Type::push_pull:
     case Type::user:
-    case Type::error:
-      at_ = 1;
-      stage_ = Stage::body;
-      return Status::message;
+      return read_header(buffer);
     default:
       return Status::type;
   }

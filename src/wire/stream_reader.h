@@ -36,11 +36,11 @@ class StreamReader {
   [[nodiscard]] std::size_t consumed() const { return at_; }  // bytes of the whole message
 
  private:
-  enum class Stage : std::uint8_t { type, body, records, tail };
+  enum class Stage : std::uint8_t { start, records, tail };
 
   // Each reads one stage: `message` if that stage is done, and with it the message or not.
   Status read_stage(Bytes buffer);
-  Status read_type(Bytes buffer);
+  Status read_start(Bytes buffer);
   Status read_header(Bytes buffer);
   Status read_records(Bytes buffer);
   Status read_tail(Bytes buffer);
@@ -51,7 +51,7 @@ class StreamReader {
 
   bool done_ = false;
   Status status_ = Status::more;
-  Stage stage_ = Stage::type;
+  Stage stage_ = Stage::start;
   Type type_ = Type::ping;
   std::size_t at_ = 0;  // what was understood already
   std::size_t records_at_ = 0;

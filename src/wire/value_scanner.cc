@@ -33,49 +33,17 @@ ValueScanner::Head ValueScanner::head(Bytes bytes) {
   static constexpr std::array<std::uint8_t, 32> widths{
       0, 0, 0, 0, 1, 2, 4, 1, 2, 4, 0, 0, 0, 0, 0, 0,   // nil, bool, bin, ext, float, uint
       0, 0, 0, 0, 0, 0, 0, 0, 0, 1, 2, 4, 2, 4, 2, 4};  // int, fixext, str, array, map
+  // The bytes that do not depend on the length: the first byte, an ext's type, a fixed-size value.
+  static constexpr std::array<std::uint8_t, 32> fixed{
+      1, 0, 1, 1, 1, 1, 1, 2,  2,  2, 5, 9, 2, 3, 5, 9,     // nil, bool, bin, ext, float, uint
+      2, 3, 5, 9, 3, 4, 6, 10, 18, 1, 1, 1, 1, 1, 1, 1};    // int, fixext, str, array, map
+  if (first == 0xc1) return {.status = Status::malformed};  // unused by MessagePack
   const std::size_t width = widths[first - 0xc0];
   if (bytes.size() <= width) return {.status = Status::more};
   const std::uint64_t length = big_endian(bytes.subspan(1), width);
-  switch (first) {
-    case 0xc1:
-      return {.status = Status::malformed};
-    case 0xc0:
-    case 0xc2:
-    case 0xc3:
-      return plain(1);
-    case 0xca:  // float32, and integers
-    case 0xce:
-    case 0xd2:
-      return plain(5);
-    case 0xcb:
-    case 0xcf:
-    case 0xd3:
-      return plain(9);
-    case 0xcc:
-    case 0xd0:
-      return plain(2);
-    case 0xcd:
-    case 0xd1:
-      return plain(3);
-    case 0xc7:  // ext: a type byte between the length and the content
-    case 0xc8:
-    case 0xc9:
-      return plain(2 + width + length);
-    case 0xd4:
-    case 0xd5:
-    case 0xd6:
-    case 0xd7:
-    case 0xd8:
-      return plain(2 + (std::uint64_t{1} << (first - 0xd4)));
-    case 0xdc:
-    case 0xdd:
-      return many(1 + width, length);
-    case 0xde:
-    case 0xdf:
-      return many(1 + width, 2 * length);
-    default:  // str and bin
-      return plain(1 + width + length);
-  }
+  if (first >= 0xde) return many(1 + width, 2 * length);  // map
+  if (first >= 0xdc) return many(1 + width, length);      // array
+  return plain(fixed[first - 0xc0] + width + length);
 }
 
 ValueScanner::Status ValueScanner::scan(Bytes bytes) {

@@ -112,7 +112,7 @@ class Writer {
 
 // For any message that has an encode(Writer&, message).
 template <class Message>
-[[nodiscard]] std::size_t counted_size(const Message& message) {
+[[nodiscard]] std::size_t encoded_size(const Message& message) {
   Writer counter{MutableBytes{}};
   encode(counter, message);
   return counter.needed();
@@ -120,7 +120,7 @@ template <class Message>
 
 template <class Message>
 [[nodiscard]] LargeBytes encoded_bytes(const Message& message) {
-  LargeBytes bytes(counted_size(message));
+  LargeBytes bytes(encoded_size(message));
   Writer writer{bytes};
   encode(writer, message);
   return bytes;

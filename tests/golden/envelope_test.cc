@@ -199,7 +199,7 @@ TEST(Streams, LabelsAreJudgedAsMemberlistDoes) {
     const bool wrong = name == "label-mismatch" || name == "label-unexpected" ||
                        name == "label-missing" || name == "label-double-skip";
     std::size_t header = 0;
-    EXPECT_EQ(acceptor.check_stream_label(said, header),
+    EXPECT_EQ(acceptor.check_label(said, header),
               wrong ? Envelope::LabelCheck::refused : Envelope::LabelCheck::fine);
     refused += wrong ? 1u : 0u;
   }

@@ -10,11 +10,6 @@ namespace gossipod::golden {
 namespace {
 
 template <class M>
-concept Sized = requires(const M& m) {
-  encoded_size(m);
-};
-
-template <class M>
 void check_encoding(const Json& one, Bytes expected) {
   Filler filler;
   const M message = filler.fill<M>(one["fields"]);
@@ -23,9 +18,7 @@ void check_encoding(const Json& one, Bytes expected) {
   EXPECT_EQ(to_hex(*out), to_hex(expected));
   EXPECT_FALSE(encoded(message, expected.size() - 1).has_value());
   EXPECT_FALSE(encoded(message, 0).has_value());
-  if constexpr (Sized<M>) {
-    EXPECT_EQ(encoded_size(message), expected.size());
-  }
+  EXPECT_EQ(encoded_size(message), expected.size());
 }
 
 template <class M>

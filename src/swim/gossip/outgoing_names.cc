@@ -16,7 +16,7 @@ bool fits(const wire::Nack& marker, Bytes payload, std::size_t room) {
   if (rest + marker_bytes_max + marker.sender_name.size() + marker.message_id.size() <= room) {
     return true;
   }
-  return rest + wire::counted_size(marker) <= room;
+  return rest + wire::encoded_size(marker) <= room;
 }
 
 }  // namespace

@@ -244,7 +244,7 @@ void Publisher::build_update(Stamp base, std::size_t room) {
   const auto take = [&](std::optional<wire::StateRecord> record) {
     if (!record) return false;
     update_.frame.record = *std::move(record);
-    update_.bytes = wire::counted_size(update_.frame) + state_nack_overhead;
+    update_.bytes = wire::encoded_size(update_.frame) + state_nack_overhead;
     return update_.bytes <= room;
   };
   if (take(delta_of(self.name, own, base))) return;

@@ -21,7 +21,7 @@ wire::PullResponse PullServer::respond(TimePoint now, const wire::PullRequest& r
       record = {.owner = entry.owner, .stamp = replicas_[*member].announced};
     }
     if (record) {
-      const std::size_t size = wire::counted_size(*record);
+      const std::size_t size = wire::encoded_size(*record);
       if (bytes + size > limits::state_response_bytes_max) break;
       bytes += size;
       response.records.push_back(*std::move(record));

@@ -128,7 +128,7 @@ TEST(StreamLabels, AreJudgedAsTheyCome) {
     const Envelope envelope{{.label = std::string{row.label}, .skip_inbound_label_check = row.skip},
                             {}};
     std::size_t header = 99;
-    EXPECT_EQ(envelope.check_stream_label(unhex(row.start), header), row.check) << row.start;
+    EXPECT_EQ(envelope.check_label(unhex(row.start), header), row.check) << row.start;
     EXPECT_EQ(header, row.header) << row.start;
   }
 }
