@@ -7,6 +7,7 @@
 #include <string>
 #include <utility>
 
+#include "base/key_text.h"
 #include "base/text.h"
 #include "runtime/sockets/routes.h"
 
@@ -64,9 +65,7 @@ Result<void> check_config(const Config& config) {
     return bad("protocol_version", "must be between 1 and 5");
   }
   for (const auto& key : config.keys) {
-    if (key.size() != 16 && key.size() != 24 && key.size() != 32) {
-      return bad("key", "must be 16, 24 or 32 bytes long");
-    }
+    if (!is_key_size(key.size())) return bad("key", "must be 16, 24 or 32 bytes long");
   }
   const bool ordered = config.ack_timeout > Duration{0} &&
                        config.ack_timeout < config.indirect_ack_timeout &&

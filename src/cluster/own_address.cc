@@ -36,14 +36,6 @@ void OwnAddress::begin(Loop& loop, Uses uses) {
   watch();
 }
 
-void OwnAddress::end() {
-  if (loop_ == nullptr) return;
-  unwatch();
-  settled_.reset();
-  loop_ = nullptr;
-  uses_ = {};
-}
-
 void OwnAddress::on_seed(const Endpoint& seed) {
   const bool known = std::ranges::find(seeds_, seed) != seeds_.end();
   if (loop_ == nullptr || known || seeds_.size() >= limits::seeds_tried_max) return;

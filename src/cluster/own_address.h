@@ -52,7 +52,7 @@ class OwnAddress {
     std::function<void(const Choice&)> chosen;       // called when the choice changes
   };
 
-  ~OwnAddress() { end(); }
+  ~OwnAddress() { unwatch(); }
   OwnAddress(const OwnAddress&) = delete;
   OwnAddress& operator=(const OwnAddress&) = delete;
   explicit OwnAddress(NetworkQueries network = NetworkQueries::real())
@@ -63,7 +63,6 @@ class OwnAddress {
   [[nodiscard]] const Choice& choice() const { return choice_; }
   // Starts watching for network changes.
   void begin(Loop& loop, Uses uses);
-  void end();
 
   // Call before a seed is first contacted.
   void on_seed(const Endpoint& seed);

@@ -77,14 +77,10 @@ StreamTable::Stream* StreamTable::slowest(TimePoint now, std::size_t newcomers_s
 }
 
 StreamNews StreamTable::replace(TimePoint now, Stream& stream, Counter reason) {
-  StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
-                  .stream = stream.id};
-  if (stream.known) {
-    news.error = Error{Errc::connection_failed, {}, "evicted to make room for a new connection"};
-  }
   turn_away(now, stream.id, stream.peer, reason);
-  erase(stream);
-  return news;
+  if (!stream.known) return retire(stream);
+  return retire(stream,
+                Error{Errc::connection_failed, {}, "evicted to make room for a new connection"});
 }
 
 // Here whoever speaks has the time to: descriptors may be short for long, and not by our fault.
@@ -145,24 +141,22 @@ StreamNews StreamTable::written(TimePoint now, StreamId id) {
 StreamNews StreamTable::closed(TimePoint now, StreamId id, const Error* why) {
   Stream* stream = find(id);
   if (stream == nullptr) return {};
-  StreamNews news{.kind = stream->known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
-                  .stream = id};
+  std::optional<Error> error;
   const bool cut = stream->reading && id.incoming();
   if (cut && !stream->input->empty()) {
     drop(now, stream->peer, Counter::stream_drop_truncated);
   } else if (why != nullptr || !cut) {
     const bool missing = stream->reading || stream->writing;
     if (why != nullptr && stream->reading && !stream->connecting && stream->input->empty()) {
-      news.error = Error{Errc::busy, why->field, why->detail};
+      error = Error{Errc::busy, why->field, why->detail};
     } else if (why != nullptr) {
-      news.error = *why;
+      error = *why;
     } else if (missing) {
-      news.error = Error{Errc::connection_failed, {}, "connection closed unexpectedly"};
+      error = Error{Errc::connection_failed, {}, "connection closed unexpectedly"};
     }
-    if (news.error && !stream->kept) reporter_.count(Counter::stream_failed);
+    if (error && !stream->kept) reporter_.count(Counter::stream_failed);
   }
-  erase(*stream);
-  return news;
+  return retire(*stream, std::move(error));
 }
 
 std::optional<StreamNews> StreamTable::expire(TimePoint now) {
@@ -324,9 +318,14 @@ StreamTable::Stream* StreamTable::find(StreamId id) {
 }
 
 StreamNews StreamTable::end(Stream& stream) {
-  const StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
-                        .stream = stream.id};
   push(LinkOrder::Kind::close, stream.id);
+  return retire(stream);
+}
+
+StreamNews StreamTable::retire(Stream& stream, std::optional<Error> why) {
+  StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
+                  .stream = stream.id,
+                  .error = std::move(why)};
   erase(stream);
   return news;
 }
@@ -345,20 +344,15 @@ void StreamTable::keep(Stream& stream) {
 
 StreamNews StreamTable::give_up(TimePoint now, Stream& stream, Counter reason, Error why,
                                 std::string_view detail) {
-  const StreamId id = stream.id;
   const bool expected = stream.peer_down && (reason == Counter::stream_drop_deadline ||
                                              reason == Counter::stream_failed);
   drop(now, stream.peer, reason, detail, expected ? Fact::Level::info : Fact::Level::warning);
-  StreamNews news{.kind = stream.known ? StreamNews::Kind::closed : StreamNews::Kind::nothing,
-                  .stream = id,
-                  .error = std::move(why)};
   // A peer that makes no sense is hung up on; one that only costs us is cut off.
   const bool costly = reason == Counter::stream_drop_deadline ||
                       reason == Counter::stream_drop_bytes ||
                       reason == Counter::stream_drop_source_bytes;
-  push(costly ? LinkOrder::Kind::reset : LinkOrder::Kind::close, id);
-  erase(stream);
-  return news;
+  push(costly ? LinkOrder::Kind::reset : LinkOrder::Kind::close, stream.id);
+  return retire(stream, std::move(why));
 }
 
 void StreamTable::drop(TimePoint now, const Endpoint& from, Counter reason, std::string_view detail,

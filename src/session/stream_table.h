@@ -130,6 +130,7 @@ class StreamTable {
   void let_go(Stream& stream);
   void reply_error(TimePoint now, Stream& stream, std::string_view text);
   [[nodiscard]] StreamNews end(Stream& stream);
+  StreamNews retire(Stream& stream, std::optional<Error> why = {});  // erases it
   void keep(Stream& stream);
   [[nodiscard]] StreamNews give_up(TimePoint now, Stream& stream, Counter reason, Error why,
                                    std::string_view detail = {});

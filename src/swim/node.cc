@@ -652,11 +652,7 @@ void Node::look_for(TimePoint now, const Peer& lost) {
   p.reconnect.on_lost(now, p.context.pool->intern(who), Incarnation{1});
 }
 
-void Node::stop_looking_for(std::string_view name) {
-  if (const Reconnect::Lost* lost = parts_->reconnect.find(name)) {
-    parts_->reconnect.on_found(*IdentityRef{lost->who});
-  }
-}
+void Node::stop_looking_for(std::string_view name) { parts_->reconnect.on_found(name); }
 
 void Node::push_pull_with(TimePoint now, std::string_view name) {
   if (const auto member = parts_->table.find(name)) parts_->anti_entropy.compare_all(now, *member);

@@ -210,7 +210,7 @@ void Claims::adopt(TimePoint now, MemberIndex member, IdentityRef identity,
   update_history(now, member, before == MemberState::dead);
   if (is_gone(before)) {
     ++learned_;
-    reconnect_.on_found(*table_[member].identity);
+    reconnect_.on_found(table_[member].identity->name());
     if (member != context_.self) table_.absences().on_alive(now, *table_[member].identity);
     context_.reporter.count(Counter::joins);
     report_.log(now, Fact::Id::joined, member);
@@ -504,7 +504,7 @@ void Claims::restore_lost(TimePoint now, std::string_view name, Incarnation inca
 // and each node forwards the change once. memberlist keeps the member as dead.
 void Claims::mark_dead_as_left(TimePoint now, MemberIndex member, Incarnation incarnation) {
   const IdentityRef from = table_[member].identity;
-  reconnect_.on_found(*from);
+  reconnect_.on_found(from->name());
   table_.set_incarnation(member, incarnation);
   table_.set_state(member, MemberState::left, now);
   table_.set_removed(member, true);

@@ -21,17 +21,10 @@ std::uint32_t Suspicions::begin(MemberIndex member, IdentityRef accuser, const C
   const std::uint32_t slot = suspicions_.acquire();
   Suspicion& suspicion = suspicions_[slot];
   suspicion.member = member;
-  suspicion.confirmations = 0;
   suspicion.running = true;
-  suspicion.start = start;
-  suspicion.course = course;
   suspicion.accusers.push_back(std::move(accuser));
-  suspicion.deadline = never;
-  suspicion.shift = StallShift{start};
-  arm_end(slot, start);
-  suspicion.calls = 0;
-  suspicion.answered = suspicion.extended = false;
-  if (course.call_gap > Duration{0}) arm_call(slot, start + course.first_call);
+  suspicion.answered = false;
+  start_course(slot, course, start, course.first_call);
   return slot;
 }
 
@@ -109,17 +102,23 @@ std::optional<Suspicions::Call> Suspicions::poll_call(TimePoint now) {
 void Suspicions::begin_anew(std::uint32_t slot, const Course& course, TimePoint now) {
   Suspicion& suspicion = suspicions_[slot];
   GOSSIPOD_ASSERT(suspicion.running);
-  suspicion.course = course;
-  suspicion.start = now;
-  suspicion.deadline = never;
-  suspicion.shift = StallShift{now};
-  suspicion.confirmations = 0;
   suspicion.accusers.resize(1);
   suspicion.answered = true;
+  start_course(slot, course, now, course.call_gap);
+}
+
+void Suspicions::start_course(std::uint32_t slot, const Course& course, TimePoint start,
+                              Duration first_call) {
+  Suspicion& suspicion = suspicions_[slot];
+  suspicion.course = course;
+  suspicion.start = start;
+  suspicion.deadline = never;
+  suspicion.shift = StallShift{start};
+  suspicion.confirmations = 0;
   suspicion.extended = false;
   suspicion.calls = 0;
-  arm_end(slot, now);
-  if (course.call_gap > Duration{0}) arm_call(slot, now + course.call_gap);
+  arm_end(slot, start);
+  if (course.call_gap > Duration{0}) arm_call(slot, start + first_call);
 }
 
 void Suspicions::change(std::uint32_t slot, const Course& course, TimePoint start, TimePoint now) {

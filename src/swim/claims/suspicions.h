@@ -121,6 +121,7 @@ class Suspicions {
     std::uint32_t generation = 0;
   };
   using Heap = std::vector<Entry>;
+  void start_course(std::uint32_t slot, const Course& course, TimePoint start, Duration first_call);
   void arm_end(std::uint32_t slot, TimePoint not_before);
   void arm(std::uint32_t slot, TimePoint at);
   void arm_call(std::uint32_t slot, TimePoint at);

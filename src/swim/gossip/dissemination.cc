@@ -225,32 +225,29 @@ std::uint64_t Dissemination::bit_of(MemberIndex member, const Item& item) const 
   return one << ((x ^ (x >> 32)) * golden_ratio >> 58);
 }
 
-std::uint32_t Dissemination::told_about(std::string_view member) const {
+std::uint32_t Dissemination::find_queued(Kind kind, std::string_view member,
+                                         Incarnation incarnation) const {
   if (size() == users_.size() || direct_) return no_slot;
   const auto known = table_.find(member);
-  return known ? table_[*known].told : no_slot;
+  const std::uint32_t slot = known ? table_[*known].told : no_slot;
+  if (slot == no_slot) return no_slot;
+  return items_[slot].kind == kind && items_[slot].incarnation == incarnation ? slot : no_slot;
 }
 
 void Dissemination::on_heard(const Endpoint& from, const wire::Alive& claim, std::uint32_t limit) {
-  const std::uint32_t slot = told_about(claim.node);
-  if (slot == no_slot || items_[slot].kind != Kind::alive) return;
-  if (items_[slot].incarnation == claim.incarnation) note_knowing(slot, from, limit);
+  const std::uint32_t slot = find_queued(Kind::alive, claim.node, claim.incarnation);
+  if (slot != no_slot) note_knowing(slot, from, limit);
 }
 
 void Dissemination::on_heard(const Endpoint& from, const wire::Suspect& claim,
                              std::uint32_t limit) {
-  const std::uint32_t slot = told_about(claim.node);
-  if (slot == no_slot || items_[slot].kind != Kind::suspect) return;
-  const Item& item = items_[slot];
-  const bool same = item.incarnation == claim.incarnation && item.ref->name() == claim.from;
-  if (same) note_knowing(slot, from, limit);
+  const std::uint32_t slot = find_queued(Kind::suspect, claim.node, claim.incarnation);
+  if (slot != no_slot && items_[slot].ref->name() == claim.from) note_knowing(slot, from, limit);
 }
 
 void Dissemination::on_heard(const Endpoint& from, const wire::Dead& claim, std::uint32_t limit) {
-  const std::uint32_t slot = told_about(claim.node);
-  if (slot == no_slot || items_[slot].kind != Kind::dead) return;
-  if (items_[slot].incarnation != claim.incarnation) return;
-  note_knowing(slot, from, deaths_limit(limit));
+  const std::uint32_t slot = find_queued(Kind::dead, claim.node, claim.incarnation);
+  if (slot != no_slot) note_knowing(slot, from, deaths_limit(limit));
 }
 
 void Dissemination::on_heard(const Ticket& ticket, const Endpoint& from) {

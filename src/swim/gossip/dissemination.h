@@ -180,7 +180,8 @@ class Dissemination {
   // The member's among those who know the item. Among many members several share one: others than
   // at the next node, so that whom we pass over by mistake somebody else does not.
   [[nodiscard]] std::uint64_t bit_of(MemberIndex member, const Item& item) const;
-  [[nodiscard]] std::uint32_t told_about(std::string_view member) const;  // a slot, or none
+  [[nodiscard]] std::uint32_t find_queued(Kind kind, std::string_view member,
+                                          Incarnation incarnation) const;  // or no_slot
   void note_knowing(std::uint32_t slot, const Endpoint& who, std::uint32_t limit);
   [[nodiscard]] bool is_farewell(const Item& item) const {
     return item.kind == Kind::dead && item.rank == Rank::own;

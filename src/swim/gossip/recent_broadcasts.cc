@@ -6,22 +6,19 @@
 #include "swim/gossip/broadcast_number.h"
 
 namespace gossipod::swim {
-void RecentBroadcasts::add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket,
-                           Bytes payload, const Provenance& provenance) {
+std::vector<RecentBroadcasts::Kept> RecentBroadcasts::add(TimePoint now, std::int64_t number,
+                                                          const Dissemination::Ticket& ticket,
+                                                          Bytes payload,
+                                                          const Provenance& provenance) {
   expire(now);
+  std::vector<Kept> evicted;
   while (!kept_.empty() && (kept_.size() >= most || bytes_ + payload.size() > bytes_most)) {
-    evicted_.push_back(kept_.front());
+    evicted.insert(evicted.begin(), kept_.front());
     drop_oldest();
   }
   kept_.push_back({number, now, ticket, {payload.begin(), payload.end()}, provenance});
   bytes_ += payload.size();
-}
-
-std::optional<RecentBroadcasts::Kept> RecentBroadcasts::poll_evicted() {
-  if (evicted_.empty()) return std::nullopt;
-  Kept one = std::move(evicted_.back());
-  evicted_.pop_back();
-  return one;
+  return evicted;
 }
 
 const RecentBroadcasts::Kept* RecentBroadcasts::find(std::int64_t number) const {

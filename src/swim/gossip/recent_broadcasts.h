@@ -32,10 +32,9 @@ class RecentBroadcasts {
 
   explicit RecentBroadcasts(const BroadcastLog& log) : log_{log} {}
 
-  void add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket, Bytes payload,
-           const Provenance& provenance = {});
-  // Returns a broadcast that was evicted early, and so cannot be resent from here.
-  [[nodiscard]] std::optional<Kept> poll_evicted();
+  // Returns the broadcasts that were evicted early and so cannot be resent from here, newest first.
+  std::vector<Kept> add(TimePoint now, std::int64_t number, const Dissemination::Ticket& ticket,
+                        Bytes payload, const Provenance& provenance = {});
   [[nodiscard]] const Kept* find(std::int64_t number) const;
 
   // The ids for a ping, valid until the next call.
@@ -69,7 +68,6 @@ class RecentBroadcasts {
 
   const BroadcastLog& log_;
   std::vector<Kept> kept_;
-  std::vector<Kept> evicted_;
   std::size_t bytes_ = 0;
   std::uint64_t dropped_ = 0;  // number of broadcasts removed so far
   std::array<std::uint8_t, most * id_bytes> ids_{};

@@ -20,7 +20,7 @@ TimePoint Reconnect::next_deadline() const { return lost_.empty() ? never : time
 void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation,
                         bool own_verdict) {
   timer_.start(now, interval(now), context_.rng);
-  on_found(*who);
+  on_found(who->name());
   if (lost_.size() >= limits::lost_members_max) {
     // Evict at random, so that no pattern of failures evicts one whole side of a partition.
     lost_[context_.rng.below(static_cast<std::uint32_t>(lost_.size()))] = std::move(lost_.back());
@@ -31,8 +31,8 @@ void Reconnect::on_lost(TimePoint now, const IdentityRef& who, Incarnation incar
       {.who = who, .incarnation = incarnation, .since = now, .own_verdict = own_verdict});
 }
 
-void Reconnect::on_found(const Identity& who) {
-  std::erase_if(lost_, [&](const Lost& lost) { return lost.who->name() == who.name(); });
+void Reconnect::on_found(std::string_view name) {
+  std::erase_if(lost_, [&](const Lost& lost) { return lost.who->name() == name; });
 }
 
 const Reconnect::Lost* Reconnect::find(std::string_view name) const {

@@ -39,7 +39,7 @@ class Reconnect {
   // on_lost(): a member failed. on_found(): it came back, left or was removed.
   void on_lost(TimePoint now, const IdentityRef& who, Incarnation incarnation,
                bool own_verdict = false);
-  void on_found(const Identity& who);
+  void on_found(std::string_view name);
   // Retries more often for a while, because the other members may be restarting too.
   void on_restart(TimePoint now);
 

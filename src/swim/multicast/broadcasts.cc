@@ -248,13 +248,13 @@ void Broadcasts::forward(TimePoint now, const Endpoint& from, const GossipedBroa
 void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
                       const std::optional<Dissemination::Ticket>& ticket) {
   if (!comparison_.on()) return;
-  recent_.add(now, broadcast.number, ticket.value_or(Dissemination::Ticket{}), broadcast.payload,
-              broadcast.provenance);
-  while (const auto gone = recent_.poll_evicted()) {
-    const bool sent_rarely = comparison_.repairs_quickly() && gone->ticket.id != 0;
-    if (!sent_rarely || dissemination_.tell_more_often(gone->ticket)) continue;
+  const auto evicted = recent_.add(now, broadcast.number, ticket.value_or(Dissemination::Ticket{}),
+                                   broadcast.payload, broadcast.provenance);
+  for (const RecentBroadcasts::Kept& gone : evicted) {
+    const bool sent_rarely = comparison_.repairs_quickly() && gone.ticket.id != 0;
+    if (!sent_rarely || dissemination_.tell_more_often(gone.ticket)) continue;
     const auto again =
-        enqueue({gone->number, gone->payload, gone->provenance}, UserQueue::told_where_mended);
+        enqueue({gone.number, gone.payload, gone.provenance}, UserQueue::told_where_mended);
     if (again) dissemination_.tell_more_often(*again);
   }
 }
