@@ -54,12 +54,6 @@ std::string_view trimmed(std::string_view text) {
   return text.substr(first, text.find_last_not_of(blanks) - first + 1);
 }
 
-std::string without_address(std::string text, const std::string& address) {
-  const std::size_t end = text.find(": ", address.size());
-  if (text.starts_with(address + ':') && end != std::string::npos) text.erase(0, end + 2);
-  return text;
-}
-
 std::string_view take_until(std::string_view& rest, char separator) {
   const std::string_view taken = rest.substr(0, rest.find(separator));
   rest.remove_prefix(taken.size() < rest.size() ? taken.size() + 1 : taken.size());

@@ -28,9 +28,6 @@ void append_word(std::string& out, std::string_view text);
 // Without the blanks and line ends around it.
 [[nodiscard]] std::string_view trimmed(std::string_view text);
 
-// Removes a leading "ADDRESS: " or "ADDRESS:PORT: ", for a message that names the address itself.
-[[nodiscard]] std::string without_address(std::string text, const std::string& address);
-
 // What stands before the first `separator`, or all; `rest` is what follows it then.
 [[nodiscard]] std::string_view take_until(std::string_view& rest, char separator);
 

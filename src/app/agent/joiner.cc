@@ -33,7 +33,8 @@ std::string seed_failures(const JoinReport& report) {
   std::string text = "no other agent answered";
   for (const JoinReport::Seed& seed : report.seeds) {
     if (!seed.error) continue;
-    text += "; " + seed.address + ": " + without_address(to_string(*seed.error), seed.address);
+    const std::string why = to_string(*seed.error);
+    text += "; " + (why.starts_with(seed.address) ? why : seed.address + ": " + why);
   }
   return text;
 }

@@ -1,9 +1,8 @@
 #include "cluster/join/join.h"
 
 #include <algorithm>
+#include <string_view>
 #include <utility>
-
-#include "base/text.h"
 
 namespace gossipod::cluster {
 namespace {
@@ -21,8 +20,14 @@ const char* unfinished_text(Errc reason) {
 
 // The error's text without its leading address.
 std::string reason(const Seed& seed, const Error& error) {
-  const std::string text = without_address(to_string(error), seed.address);
-  return seed.place ? without_address(text, to_string(seed.place->endpoint)) : text;
+  std::string text = to_string(error);
+  const std::string endpoint = seed.place ? to_string(seed.place->endpoint) : std::string{};
+  for (const std::string_view address :
+       {std::string_view{seed.address}, std::string_view{endpoint}}) {
+    const std::string prefix = std::string{address} + ": ";
+    if (text.starts_with(prefix)) text.erase(0, prefix.size());
+  }
+  return text;
 }
 
 }  // namespace

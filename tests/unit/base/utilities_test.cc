@@ -53,14 +53,6 @@ TEST(TextUtilities, TakeUntilConsumesTheSeparator) {
   EXPECT_EQ(rest, "");
 }
 
-TEST(TextUtilities, WithoutAddressRemovesOnlyThatAddress) {
-  EXPECT_EQ(without_address("10.0.0.1: refused: twice", "10.0.0.1"), "refused: twice");
-  EXPECT_EQ(without_address("10.0.0.1:7946: refused", "10.0.0.1"), "refused");
-  EXPECT_EQ(without_address("[::1]:7946: refused", "[::1]:7946"), "refused");
-  EXPECT_EQ(without_address("10.0.0.17: refused", "10.0.0.1"), "10.0.0.17: refused");
-  EXPECT_EQ(without_address("10.0.0.1:7946", "10.0.0.1"), "10.0.0.1:7946");
-}
-
 TEST(TextUtilities, LowerCaseChangesOnlyAsciiLetters) {
   EXPECT_EQ(lower_case("@AZ[az\xC3\x84"), "@az[az\xC3\x84");
 }
