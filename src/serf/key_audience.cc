@@ -28,9 +28,11 @@ void KeyAudience::on_join_intent(const std::string& name) {
   constexpr int announcements_to_refute = 10;  // after that, the member is taken to have failed
   const swim::Identity* const who = find_left(name);
   if (who == nullptr) return;
-  returning_.insert(name);
-  context_.call_in(announcements_to_refute * announcement_time(),
-                   [this, name] { returning_.erase(name); });
+  const Duration wait = announcements_to_refute * announcement_time();
+  returning_[name] = context_.now + wait;
+  context_.call_in(wait, [this] {
+    std::erase_if(returning_, [&](const auto& one) { return one.second <= context_.now; });
+  });
   await(*who);
 }
 
@@ -44,7 +46,7 @@ void KeyAudience::begin() {
   roll_ = Roll{.silent = {context_.config.name}};
   for (const swim::Identity* other : context_.node.live_peers())
     roll_->silent.emplace(other->name());
-  for (const std::string& name : returning_)
+  for (const auto& [name, deadline] : returning_)
     if (const swim::Identity* who = find_left(name)) await(*who);
 }
 

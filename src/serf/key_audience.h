@@ -46,9 +46,8 @@ class KeyAudience {
   std::vector<std::string> end();
 
  private:
-  using Names = std::set<std::string, std::less<>>;
   struct Roll {
-    Names silent{}, answered{};
+    std::set<std::string, std::less<>> silent{}, answered{};
     std::map<Digest, std::string> digests{};  // with a responder to exchange state with, if any
     bool lacks_digest = false;
   };
@@ -59,8 +58,8 @@ class KeyAudience {
 
   Context& context_;
   OnNewcomer on_newcomer_;
-  std::optional<Roll> roll_;  // empty while no query is running
-  Names returning_;           // left members that have announced a join
+  std::optional<Roll> roll_;                    // empty while no query is running
+  std::map<std::string, TimePoint> returning_;  // left members that announced a join, and deadlines
   TimePoint expects_return_until_ = TimePoint::min();
 };
 

@@ -366,6 +366,24 @@ TEST_F(SerfKeys, ACommandAwaitsALeftMemberThatHasAnnouncedAJoin) {
   EXPECT_EQ(run(KeyAction::install, 1), "");
 }
 
+// The member's process ends each time before it refutes its leave.
+TEST_F(SerfKeys, AwaitsALeftMemberForTenSecondsAfterItsLatestJoinIntent) {
+  start_cluster(3);
+  const std::string name = n(3).node().local_member().name;
+  ASSERT_TRUE(n(3).leave(5s));
+  nodes.erase(3);
+  auto sender = *Gossipod::start(*config.with_name("sender").with_addr(address(9)).build(), parts);
+  const Endpoint source = n(1).node().local_endpoint();
+  ASSERT_TRUE(sender.send_to(source, encode(JoinIntent{.ltime = 100, .node = name})));
+  pass(9s);
+  ASSERT_TRUE(sender.send_to(source, encode(JoinIntent{.ltime = 200, .node = name})));
+  pass(2s);
+  EXPECT_NE(run(KeyAction::install, 1), "");
+  EXPECT_EQ(report.silent, std::vector{name});
+  pass(8s);
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+}
+
 // They ignore queries whose Lamport time is far behind theirs.
 TEST_F(SerfKeys, ARepeatedCommandSucceedsAfterAMergeWithAMuchBusierCluster) {
   start_cluster(2);
