@@ -27,6 +27,7 @@ void BroadcastQueue::release_waiters() {
 
 void BroadcastQueue::expire(TimePoint now) {
   if (now < first_deadline_) return;
+  wipe(current_);  // it may be a query that carries a key
   first_deadline_ = never;
   for (Items* items : {&waiting_, &in_packet_}) {
     std::erase_if(*items, [&](const auto& one) { return one.second.deadline <= now; });
@@ -49,10 +50,7 @@ void BroadcastQueue::shrink_to(std::size_t most) {
   while (size() > most && !waiting_.empty()) waiting_.erase(std::prev(waiting_.end()));
 }
 
-void BroadcastQueue::begin_packet() {
-  waiting_.merge(in_packet_);
-  wipe(current_);  // it may be a query that carries a key
-}
+void BroadcastQueue::begin_packet() { waiting_.merge(in_packet_); }
 
 Bytes BroadcastQueue::next(std::size_t room, std::uint32_t limit, bool spare, TimePoint now,
                            const Endpoint& self) {

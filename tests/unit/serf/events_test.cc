@@ -189,6 +189,22 @@ TEST_F(SerfEvents, QueueCallsBackAtTheRetransmitLimit) {
   EXPECT_EQ(sent_after, 4);
 }
 
+// The message may be a query that carries a key, and an idle node begins no further packet.
+TEST_F(SerfEvents, ErasesItsCopyOfASentMessageByTheDeadline) {
+  BroadcastQueue queue;
+  const TimePoint deadline = TimePoint{} + 3s;
+  ASSERT_TRUE(queue.add(std::string(100, 'k'), {}, deadline));
+  Bytes copy;
+  while (queue.size() > 0) {
+    queue.begin_packet();
+    copy = queue.next(1000, 4, true);
+  }
+  ASSERT_EQ(as_text(copy), std::string(100, 'k'));
+  ASSERT_EQ(queue.next_deadline(), deadline);
+  queue.expire(deadline);
+  EXPECT_EQ(as_text(copy), std::string(100, '\0'));
+}
+
 class SerfCoalescing : public VirtualFleet {
  protected:
   void member(Event::Kind kind, const char* who, const Tags& tags = {}) {
