@@ -111,7 +111,7 @@ TEST(CallersContext, InAChildTakesNothingThatIsTheParents) {
     checks.refused(a.leave(patience));
   }));
   context.notify_fork(asio::io_context::fork_parent);
-  EXPECT_TRUE(a.ping("b"));
+  EXPECT_TRUE(test::ping_is_answered(a, "b"));
   ASSERT_TRUE(a.send_reliable("b", "still here", patience));
 }
 

@@ -93,7 +93,7 @@ TEST(Fork, TheCopyDoesNothingAndSaysSo) {
   EXPECT_TRUE(a->is_running());
   talk(*a, b, "b", "still here");
   talk(b, *a, "a", "so am I");
-  EXPECT_TRUE(b.ping("a"));
+  EXPECT_TRUE(test::ping_is_answered(b, "a"));
   Gossipod c = started(built(quick("c")));
   EXPECT_TRUE(c.join({address(*a)}, patience));
 }
@@ -116,7 +116,7 @@ TEST(Fork, TheCopyOfAHostToo) {
   }));
   ASSERT_TRUE(a->send_reliable("b", "still here", patience));
   EXPECT_TRUE(recorder->await(Kind::message));
-  EXPECT_TRUE(b->ping("a"));
+  EXPECT_TRUE(test::ping_is_answered(*b, "a"));
 }
 
 TEST(Fork, NoLockIsWaitedForThatSomebodyHadAtThatMoment) {

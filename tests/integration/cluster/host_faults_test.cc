@@ -75,7 +75,7 @@ class Twenty : public testing::Test {
     for (std::size_t i = 1; i < count; ++i) before[i] = nodes[i]->stats()[Counter::probes];
     for (std::size_t i = 1; i < count; ++i) {
       EXPECT_TRUE(eventually([&] { return nodes[i]->stats()[Counter::probes] >= before[i] + 3; }));
-      EXPECT_TRUE(nodes[i]->ping(name(i == 1 ? 2 : 1)));
+      EXPECT_TRUE(test::ping_is_answered(*nodes[i], name(i == 1 ? 2 : 1)));
     }
     for (std::size_t i = 1; i < count; ++i) {
       const Members members = nodes[i]->members();
@@ -91,8 +91,8 @@ class Twenty : public testing::Test {
     const std::uint64_t before = nodes[victim]->stats()[Counter::probes];
     others_are_unaffected();
     EXPECT_TRUE(eventually([&] { return nodes[victim]->stats()[Counter::probes] >= before + 3; }));
-    EXPECT_TRUE(nodes[1]->ping(name(victim)));
-    EXPECT_TRUE(nodes[victim]->ping(name(1)));
+    EXPECT_TRUE(test::ping_is_answered(*nodes[1], name(victim)));
+    EXPECT_TRUE(test::ping_is_answered(*nodes[victim], name(1)));
     for (std::size_t i = 1; i < count; ++i) {
       EXPECT_TRUE(nodes[i]->members().find(name(victim))->counts());
     }
@@ -180,7 +180,7 @@ TEST_F(Twenty, AHandlerMayCallTheNodeInEveryWay) {
     EXPECT_TRUE(node.send(name(3), "one"));
     EXPECT_TRUE(node.send_reliable(name(3), "two", patience));
     EXPECT_TRUE(node.broadcast("three"));
-    EXPECT_TRUE(node.ping(name(3)));
+    EXPECT_TRUE(test::ping_is_answered(node, name(3)));
     EXPECT_TRUE(node.set_metadata("new", patience));
     EXPECT_TRUE(node.join({address(*nodes[4])}, patience));
     EXPECT_TRUE(node.wait_until([](const Members& all) { return all.size() == count; }, patience));

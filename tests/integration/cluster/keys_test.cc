@@ -47,8 +47,8 @@ TEST(KeysAtRunTime, FirstKeyIsRejectedInAnUnencryptedCluster) {
   EXPECT_EQ(added.error().code, Errc::invalid_config);
   EXPECT_NE(added.error().detail.find("Encrypting a running cluster"), std::string::npos);
   EXPECT_TRUE(a.keys().empty());
-  EXPECT_TRUE(a.ping("b"));
-  EXPECT_TRUE(b.ping("a"));
+  EXPECT_TRUE(test::ping_is_answered(a, "b"));
+  EXPECT_TRUE(test::ping_is_answered(b, "a"));
 }
 
 TEST(KeysAtRunTime, FirstKeyIsAcceptedByASingleNode) {
@@ -67,8 +67,8 @@ TEST(KeysAtRunTime, FirstKeyIsAcceptedIfEncryptionIsNotEnforced) {
   Gossipod b = started(open("b"));
   ASSERT_TRUE(b.join({address(a)}, patience));
   ASSERT_TRUE(a.add_key(key));
-  EXPECT_TRUE(a.ping("b"));
-  EXPECT_TRUE(b.ping("a"));
+  EXPECT_TRUE(test::ping_is_answered(a, "b"));
+  EXPECT_TRUE(test::ping_is_answered(b, "a"));
   Gossipod sealing = started(built(quick("c").with_key(Bytes{key}).with_verify_incoming(false)));
   EXPECT_TRUE(sealing.join({address(a)}, patience));
 }

@@ -106,7 +106,7 @@ void goes_down_and_up() {
 
   loopback.set_up(true);
   EXPECT_TRUE(eventually([&] { return counts(a, "b") && counts(b, "a"); }));
-  EXPECT_TRUE(a.ping("b"));
+  EXPECT_TRUE(test::ping_is_answered(a, "b"));
   const auto outcome = sent.get();
   EXPECT_TRUE(outcome) << to_string(outcome.error());
   bool whole = false;

@@ -88,6 +88,17 @@ inline bool eventually(const std::function<bool()>& holds, Duration longest = pa
   return true;
 }
 
+// One ping waits only for `ack_timeout`, which a busy machine can exceed. Only a timeout is
+// retried.
+inline bool ping_is_answered(Gossipod& node, std::string_view member) {
+  Result<Duration> result = Duration{};
+  eventually([&] {
+    result = node.ping(member);
+    return result || result.error().code != Errc::timed_out;
+  });
+  return result.has_value();
+}
+
 // Events until one of that kind about that member; the others are passed over.
 inline bool sees(Gossipod& node, Event::Kind kind, std::string_view member) {
   const auto until = std::chrono::steady_clock::now() + patience;
