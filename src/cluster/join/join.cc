@@ -18,7 +18,8 @@ const char* unfinished_text(Errc reason) {
   }
 }
 
-// The error's text without its leading address.
+// Formats the error for a message that already names the seed. A Link names the peer only in the
+// text, and a custom one may omit it.
 std::string reason(const Seed& seed, const Error& error) {
   std::string text = to_string(error);
   const std::string endpoint = seed.place ? to_string(seed.place->endpoint) : std::string{};
