@@ -270,7 +270,7 @@ void Agent::on_stop_signal(bool graceful) {
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
-  leave_cluster(true, [this](const Result<void>&) { drain(); });
+  leave_cluster(true, [this](const Result<void>&) { shut_down(); });
 }
 
 Result<void> Agent::reload() {
@@ -322,7 +322,9 @@ void Agent::leave_cluster(bool for_restart, SerfAsync::Done<void> done) {
 }
 
 void Agent::shut_down() {
-  asio::post(io_, [this] { drain(); });
+  asio::post(io_, [this] {
+    if (!server_ || !server_->has_leave_client()) drain();
+  });
 }
 
 void Agent::stop_node() {

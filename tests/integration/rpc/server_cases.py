@@ -153,6 +153,26 @@ class Requests(Case):
         self.assertGreaterEqual(time.monotonic() - start, 1)
         self.assertEqual(agent.wait(), 0)
 
+    def test_one_leave_does_not_disconnect_the_client_of_another(self):
+        agent = self.agent("a")
+        first, second, start = self.connect(agent), self.connect(agent), time.monotonic()
+        second.call("leave")
+        first.send("leave")
+        first.close()
+        self.assertEqual(second.rest(), b"")
+        self.assertGreaterEqual(time.monotonic() - start, 1)
+        self.assertEqual(agent.wait(), 0)
+
+    def test_a_leave_by_signal_does_not_disconnect_the_client_of_another(self):
+        agent = self.agent("a", "-join", self.agent("b").address)
+        agent.wait_for_status("b")
+        client = self.connect(agent)
+        agent.signal(signal.SIGINT)
+        client.socket.sendall(request("leave", 2) + request("members", 3))
+        self.assertEqual(client.read(), {"Seq": 2, "Error": ""})
+        self.assertEqual(client.read(), {"Seq": 3, "Error": ""})
+        self.assertEqual(agent.wait(), 0)
+
     def test_a_key_that_a_member_lacks_is_used_only_by_force(self):
         a = self.agent("a", "-keyring-file", "keys", files={"keys": [KEY, NEW_KEY]})
         b = self.agent("bert", "-encrypt", KEY, "-join", a.address)

@@ -81,4 +81,8 @@ void Server::on_state_changed(const StateChanged& change) {
 
 Server::Counts Server::counts() const { return state_->context.counts; }
 
+bool Server::has_leave_client() const {
+  return std::ranges::any_of(state_->sessions, &Session::requested_leave);
+}
+
 }  // namespace gossipod::app::agent::rpc

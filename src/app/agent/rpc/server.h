@@ -75,6 +75,8 @@ class Server {
   void on_service_change(const ServiceChange& change);
   void on_state_changed(const StateChanged& change);
   [[nodiscard]] Counts counts() const;
+  // True while a client that requested a leave is connected. Backend::shut_down follows for each.
+  [[nodiscard]] bool has_leave_client() const;
 
  private:
   struct State;

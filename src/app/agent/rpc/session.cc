@@ -133,6 +133,7 @@ void Session::handle(const JoinRequest& request) {
 
 void Session::handle(const LeaveRequest&) {
   context_.log.info("agent.ipc: Graceful leave triggered");
+  requested_leave_ = true;
   context_.backend.leave(
       [weak = weak_from_this(), &backend = context_.backend](const Result<void>& left) {
         const auto self = weak.lock();

@@ -42,6 +42,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   ~Session() override;
 
   [[nodiscard]] bool admitted() const { return connection_->admitted(); }
+  [[nodiscard]] bool requested_leave() const { return requested_leave_; }
   void on_event(const serf::Event& event);
   void on_service_change(const ServiceChange& change);
   void on_state_changed(const std::string& member);
@@ -109,6 +110,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   std::string peer_;
   std::uint64_t seq_ = 0;  // of the current request
   bool handshake_done_ = false;
+  bool requested_leave_ = false;
   std::optional<asio::steady_timer> shutdown_timer_;  // set by "leave", which ends the agent
   std::map<std::uint64_t, std::vector<EventFilter>> streams_;  // by Seq
   Log::Subscription monitor_;
