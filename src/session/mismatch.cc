@@ -33,11 +33,10 @@ std::optional<std::string_view> label_of(Bytes start) {
   return as_text(start.subspan(2, start[1]));
 }
 
-// Guesses from the first bytes. Encrypted packets and pings both start with 0 or 1, but a ping
-// continues with a msgpack map and an encrypted packet with a nonce.
+// Encrypted packets and pings both start with 0 or 1, but only a ping has a readable field name.
 Sealed guess_encryption(Bytes packet) {
   if (packet.size() < sealed_min || packet[0] > 1) return Sealed::no;
-  if ((packet[1] & 0xf0u) == 0x80 || packet[1] >= 0xde) return Sealed::no;
+  if (as_text(packet).find("SeqNo") != std::string_view::npos) return Sealed::no;
   return packet[0] == 0 ? Sealed::padded : Sealed::yes;
 }
 

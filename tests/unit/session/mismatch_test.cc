@@ -16,9 +16,9 @@ Config with(std::string_view label, std::vector<Octets> keys = {}) {
 }
 
 // Returns what `to` logs for a ping from a node configured as `from`.
-std::string packet(const Config& from, const Config& to) {
+std::string packet(const Config& from, const Config& to, unsigned nonce = 0x40) {
   Bench sender{from};
-  sender.entropy.draws = 0x40;
+  sender.entropy.draws = nonce;
   sender.script->packets.push_back({ping(1), peer});
   Octets frame(from.packet_bytes + limits::headroom + limits::tailroom);
   const auto sent = sender.session.poll_packet(at(0s), frame);
@@ -58,6 +58,14 @@ TEST(Mismatch, ExplainsDroppedPackets) {
   EXPECT_EQ(packet(with("", {key_b}), open),
             drop_record("malformed", "our key does not decrypt it"));
   EXPECT_EQ(packet(with("x", {key_a}), with("x", {key_a})), "");
+}
+
+TEST(Mismatch, RecognizesEncryptionWithEveryNonce) {
+  for (unsigned nonce = 0; nonce < 256; ++nonce) {
+    ASSERT_EQ(packet(with("", {key_a}), with("", {key_b}), nonce),
+              drop_record("unauthentic", "our key does not decrypt it"))
+        << nonce;
+  }
 }
 
 // An untrusted label can neither forge log text nor fill the disk.
