@@ -534,6 +534,23 @@ TEST_F(SerfKeys, AMemberThatRestartsDuringAChangeGetsIt) {
   EXPECT_EQ(n(2).node().keys().size(), 2U);
 }
 
+// Member 2 lacks the key, and the command could not check it.
+TEST_F(SerfKeys, AUseFromBeforeTheFirstJoinSpreadsOnlyIfItWasForced) {
+  for (const KeyAction action : {KeyAction::use, KeyAction::force_use}) {
+    for (const bool is_seed : {false, true}) {
+      nodes.clear();
+      start_cluster(2);
+      ASSERT_TRUE(n(1).node().add_key(key(1)));
+      ASSERT_TRUE(start(3).node().add_key(key(1)));
+      ASSERT_FALSE(n(3).keys(action, key(1))->error);
+      is_seed ? join(1, 3) : join(3, 1);
+      pass(2s);
+      EXPECT_EQ(n(1).node().keys().front(), key(action == KeyAction::use ? 0 : 1)) << is_seed;
+      EXPECT_EQ(n(3).node().keys().front(), key(1));
+    }
+  }
+}
+
 TEST_F(SerfKeys, AMemberThatTheSourceDidNotKnowGetsTheChanges) {
   start_cluster(2);
   start(3);
