@@ -86,10 +86,6 @@ bool KeyHistory::on_result(QueryId query, const Result<void>& result,
   return is_first;
 }
 
-void KeyHistory::end_own_gossip() {
-  if (const auto own = changes_.find(own_change_); own != changes_.end()) end_gossip(own->second);
-}
-
 void KeyHistory::end_gossip(const Change& change) {
   context_.internal_queue.remove_if([&](Bytes message) {
     const auto query = decode<Query>(message);

@@ -28,7 +28,6 @@ class KeyHistory {
   // they came early. Returns false if this is the result of a retry.
   bool on_result(QueryId query, const Result<void>& result, std::vector<KeyOrder>& retries);
   [[nodiscard]] bool own_change_holds() const { return own_change_ != 0; }
-  void end_own_gossip();
 
  private:
   enum class Outcome : std::uint8_t { pending, applied, refused, reversed, not_stored };

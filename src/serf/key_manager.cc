@@ -58,7 +58,6 @@ void KeyManager::begin() {
     end_if_complete();
   });
   if (!asked) return finish(asked.error());
-  if (job.stays_local) history_.end_own_gossip();
   round_ = round;
   audience_.begin();
   context_.call_in(audience_.announcement_time(), [this, round] {
@@ -125,8 +124,6 @@ void KeyManager::end() {
   if (Job& job = jobs_.front(); job.action == KeyAction::use) {
     if (!report.error) {
       job.action = KeyAction::force_use;
-      // Before the first join, the check has covered no member of the future cluster.
-      job.stays_local = report.nodes == 1 && !context_.merged;
       return begin();
     }
     report.error->code = Errc::key_absent;

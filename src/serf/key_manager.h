@@ -36,7 +36,6 @@ class KeyManager {
     KeyAction action;
     std::shared_ptr<const Secret> key;
     OnReport done;
-    bool stays_local = false;
   };
   struct Round;
 

@@ -534,21 +534,14 @@ TEST_F(SerfKeys, AMemberThatRestartsDuringAChangeGetsIt) {
   EXPECT_EQ(n(2).node().keys().size(), 2U);
 }
 
-// Member 2 lacks the key, and the command could not check it.
-TEST_F(SerfKeys, AUseFromBeforeTheFirstJoinSpreadsOnlyIfItWasForced) {
-  for (const KeyAction action : {KeyAction::use, KeyAction::force_use}) {
-    for (const bool is_seed : {false, true}) {
-      nodes.clear();
-      start_cluster(2);
-      ASSERT_TRUE(n(1).node().add_key(key(1)));
-      ASSERT_TRUE(start(3).node().add_key(key(1)));
-      ASSERT_FALSE(n(3).keys(action, key(1))->error);
-      is_seed ? join(1, 3) : join(3, 1);
-      pass(2s);
-      EXPECT_EQ(n(1).node().keys().front(), key(action == KeyAction::use ? 0 : 1)) << is_seed;
-      EXPECT_EQ(n(3).node().keys().front(), key(1));
-    }
-  }
+// Otherwise, the removal of the old key would cut off the restarted member.
+TEST_F(SerfKeys, AUseJustAfterARestartReachesTheCluster) {
+  config.with_key(key(1));
+  start_cluster(3);
+  ASSERT_FALSE(start(3).keys(KeyAction::use, key(1))->error);
+  join(3);
+  pass(2s);
+  for (const int member : {1, 2, 3}) EXPECT_EQ(n(member).node().keys().front(), key(1)) << member;
 }
 
 TEST_F(SerfKeys, AMemberThatTheSourceDidNotKnowGetsTheChanges) {
