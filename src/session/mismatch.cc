@@ -33,10 +33,12 @@ std::optional<std::string_view> label_of(Bytes start) {
   return as_text(start.subspan(2, start[1]));
 }
 
-// Encrypted packets and pings both start with 0 or 1, but only a ping has a readable field name.
+// Encrypted packets and pings both start with 0 or 1, but a ping continues with a msgpack map.
+// A failed decryption overwrites later bytes, so this checks only how the first field name starts.
 Sealed guess_encryption(Bytes packet) {
   if (packet.size() < sealed_min || packet[0] > 1) return Sealed::no;
-  if (as_text(packet).find("SeqNo") != std::string_view::npos) return Sealed::no;
+  const bool has_field = (packet[1] & 0xf0u) == 0x80 && (packet[2] & 0xf0u) == 0xa0;
+  if (has_field && packet[3] >= 'A' && packet[3] <= 'Z') return Sealed::no;
   return packet[0] == 0 ? Sealed::padded : Sealed::yes;
 }
 

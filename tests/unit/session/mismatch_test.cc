@@ -68,6 +68,23 @@ TEST(Mismatch, RecognizesEncryptionWithEveryNonce) {
   }
 }
 
+// At some lengths, the attempt to decrypt the ping overwrites all but its start.
+TEST(Mismatch, RecognizesAPlainPingOfEveryLength) {
+  for (std::size_t length = 1; length <= 64; ++length) {
+    const std::string name(length, 'n');
+    wire::Ping message;
+    message.node = message.source_node = name;
+    const Octets from_memberlist = encoded(message);
+    message.digest = as_bytes("8 bytes!");  // becomes the first field
+    for (const Octets& plain : {from_memberlist, encoded(message)}) {
+      Bench b{with("", {key_a})};
+      b.receive(plain);
+      ASSERT_EQ(b.facts.lines, Lines{drop_record("unauthentic", "they do not encrypt, we do")})
+          << length;
+    }
+  }
+}
+
 // An untrusted label can neither forge log text nor fill the disk.
 TEST(Mismatch, EscapesAndTruncatesAnUntrustedLabel) {
   EXPECT_EQ(packet(with("a, ours is b\n"), with("prod")),
