@@ -5,6 +5,7 @@
 #include <gossipod/virtual.h>
 #include <gtest/gtest.h>
 
+#include <array>
 #include <asio/io_context.hpp>
 #include <memory>
 #include <span>
@@ -253,22 +254,27 @@ TEST_F(SeedNames, OfEachSpellingLeadToAMember) {
 // DNS knows two of four for the one pair and two for the other. Both pairs are content; and then it
 // knows all.
 TEST_F(SeedNames, OfHalfTheGroupEachStillMakeOneCluster) {
+  // With one server, a repeated lookup by the first pair could find the second pair too early.
+  std::array<DnsServer, 2> servers;
   std::vector<Gossipod> nodes;
   std::uint16_t port = 0;
   for (unsigned i = 0; i < 4; ++i) {
     const std::string ip = own_ip(2 + i);
-    nodes.push_back(started(built(asking("n" + std::to_string(i)).with_addr(ip).with_port(port))));
+    ConfigBuilder config = asking("n" + std::to_string(i));
+    config.with_dns_servers(servers.at(i / 2).address()).with_addr(ip).with_port(port);
+    nodes.push_back(started(built(config)));
     port = nodes.front().local_endpoint().port;
   }
   const std::string group = "group.test:" + std::to_string(port);
   for (const unsigned first : {0u, 2u}) {
-    dns.set("group.test", {own_ip(2 + first), own_ip(3 + first)});
+    servers.at(first / 2).set("group.test", {own_ip(2 + first), own_ip(3 + first)});
     for (const unsigned i : {first, first + 1}) {
       EXPECT_TRUE(nodes[i].join({group}, patience));
     }
     EXPECT_TRUE(meets(nodes[first], 2));
   }
-  dns.set("group.test", {own_ip(2), own_ip(3), own_ip(4), own_ip(5)});
+  for (DnsServer& server : servers)
+    server.set("group.test", {own_ip(2), own_ip(3), own_ip(4), own_ip(5)});
   const auto all = [](const Members& members) { return members.size() == 4; };
   for (Gossipod& node : nodes) EXPECT_TRUE(node.wait_until(all, 10s));
 }
