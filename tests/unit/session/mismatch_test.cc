@@ -60,12 +60,20 @@ TEST(Mismatch, ExplainsDroppedPackets) {
   EXPECT_EQ(packet(with("x", {key_a}), with("x", {key_a})), "");
 }
 
-TEST(Mismatch, RecognizesEncryptionWithEveryNonce) {
+TEST(Mismatch, RecognizesEncryptionWithEveryFirstNonceByte) {
   for (unsigned nonce = 0; nonce < 256; ++nonce) {
     ASSERT_EQ(packet(with("", {key_a}), with("", {key_b}), nonce),
               drop_record("unauthentic", "our key does not decrypt it"))
         << nonce;
   }
+}
+
+TEST(Mismatch, RecognizesEncryptionIfTheNonceStartsLikeAField) {
+  Octets sealed{1, 0x83, 0xa5, 'S', 0x07};
+  sealed.resize(64, 0x5c);
+  Bench b{with("", {key_a})};
+  b.receive(sealed);
+  EXPECT_EQ(b.facts.lines, Lines{drop_record("unauthentic", "our key does not decrypt it")});
 }
 
 // At some lengths, the attempt to decrypt the ping overwrites all but its start.
