@@ -11,6 +11,7 @@
 #include "app/agent/config/problems.h"
 #include "app/net/addresses.h"
 #include "app/text/text.h"
+#include "base/source.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent::http {
@@ -68,13 +69,6 @@ Response too_many_wrong_tokens() {
       .with("Retry-After", "1");
 }
 
-// An IPv6 host usually controls a whole /64, so that counts as one source.
-Endpoint source_of(Endpoint peer) {
-  peer.port = 0;
-  if (!peer.is_v4()) std::fill(peer.ip.begin() + 8, peer.ip.end(), 0);
-  return peer;
-}
-
 }  // namespace
 
 Result<Access> Access::load(const Settings& settings) {
@@ -117,9 +111,7 @@ std::optional<Response> Access::refuse_host(const Request& request, Time now) {
   // A page that uses DNS rebinding does not know a token, but a proxy may add one to its requests.
   if (has_token() && !request.header("origin") && !request.header("sec-fetch-site")) {
     // Counted apart, so that such a page cannot lock out the other clients on its machine.
-    Endpoint source = source_of(*request.peer);
-    source.port = 1;
-    const Token token = check_token(request, source, now);
+    const Token token = check_token(request, {.ip = source_of(*request.peer), .port = 1}, now);
     if (token == Token::read || token == Token::write) return std::nullopt;
     if (token == Token::rate_limited) return too_many_wrong_tokens();
   }
@@ -151,7 +143,8 @@ std::optional<Response> Access::refuse_caller(const Request& request, Right righ
 }
 
 std::optional<Response> Access::refuse_token(const Request& request, Right right, Time now) {
-  const Token token = check_token(request, source_of(request.peer.value_or(Endpoint{})), now);
+  const Endpoint source{.ip = source_of(request.peer.value_or(Endpoint{}))};
+  const Token token = check_token(request, source, now);
   if (token == Token::write || (token == Token::read && right == Right::read)) return std::nullopt;
   if (token == Token::rate_limited) return too_many_wrong_tokens();
   if (token == Token::missing)
