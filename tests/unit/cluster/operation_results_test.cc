@@ -105,6 +105,23 @@ TEST_F(OperationResults, ReportsTheErrorOfEverySeed) {
             "a..b: an empty part in the host name");
 }
 
+TEST_F(OperationResults, AConnectionErrorHasThePeerInItsDetail) {
+  Gossipod a = start("a", 1);
+  const Gossipod b = start("b", 2);
+  const Endpoint peer = b.local_endpoint();
+  const auto joined = a.join({"10.0.0.7:1", to_string(peer)}, 5s);
+  ASSERT_TRUE(joined);
+  ASSERT_TRUE(joined->seeds[0].error);
+  EXPECT_EQ(joined->seeds[0].error->field, "");
+  EXPECT_EQ(joined->seeds[0].error->detail, "10.0.0.7:1: connection refused");
+
+  village.loop->kill(peer);
+  const auto sent = a.send_reliable("b", "hello", 5s);
+  ASSERT_FALSE(sent);
+  EXPECT_EQ(sent.error().field, "");
+  EXPECT_EQ(sent.error().detail, to_string(peer) + ": connection refused");
+}
+
 TEST_F(OperationResults, OneSilentSeedDoesNotKeepTheOthersWaiting) {
   Gossipod a = start("a", 1);
   const Gossipod b = start("b", 2);
