@@ -25,6 +25,11 @@ void append_word(std::string& out, std::string_view text);
 // `text` in quotes, escaped.
 [[nodiscard]] std::string quote(std::string_view text);
 
+// ASCII only, whatever the locale.
+[[nodiscard]] inline bool is_letter(char c) {
+  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z');
+}
+
 // Without the blanks and line ends around it.
 [[nodiscard]] std::string_view trimmed(std::string_view text);
 

@@ -39,8 +39,7 @@ std::optional<std::string_view> label_of(Bytes start) {
 Sealed guess_encryption(Bytes packet) {
   if (packet.size() < sealed_min || packet[0] > 1) return Sealed::no;
   const bool has_field = (packet[1] & 0xf0u) == 0x80 && (packet[2] & 0xf0u) == 0xa0;
-  const Bytes name = packet.subspan(3, std::clamp(packet[2] & 0x0fu, 1u, 4u));
-  const auto is_letter = [](std::uint8_t c) { return (c | 0x20u) >= 'a' && (c | 0x20u) <= 'z'; };
+  const std::string_view name = as_text(packet.subspan(3, std::clamp(packet[2] & 0x0fu, 1u, 4u)));
   if (has_field && name[0] <= 'Z' && std::ranges::all_of(name, is_letter)) return Sealed::no;
   return packet[0] == 0 ? Sealed::padded : Sealed::yes;
 }

@@ -7,12 +7,13 @@
 #include <cstddef>
 #include <utility>
 
+#include "base/text.h"
+
 namespace gossipod::cluster {
 namespace {
 
 // Ours, whatever the user's locale says.
 bool is_digit(char c) { return c >= '0' && c <= '9'; }
-bool is_letter(char c) { return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 // Why that is no name of a host; null if it is one. A dot at its end means: as it is, without the
 // search domains of the system.
