@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG b47302e4900f56f188aadc9fa2b5333fad7de013)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.15 REQUIRED)
+  find_package(gossipod 0.16 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)

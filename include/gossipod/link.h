@@ -84,6 +84,14 @@ class Sink {
   virtual void on_stream_refused(TimePoint /*now*/, StreamId /*stream*/) noexcept {}
   // Both directions are done, or it broke.
   virtual void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept = 0;
+  // If a stream broke, a link may call this instead of on_stream_closed. `why` has the peer's
+  // address in `field` and only the cause in `detail`, so that a message can name the peer once.
+  // The default calls on_stream_closed with both in `detail`. A sink that wraps another should
+  // forward it.
+  virtual void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
+    const Error joined{why.code, {}, to_string(why)};
+    on_stream_closed(now, stream, &joined);
+  }
 
   virtual void on_trouble(Trouble, std::uint64_t /*times*/) noexcept {}
   // Somebody waits to be accepted, and the process has no descriptor left for that.

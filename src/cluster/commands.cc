@@ -11,7 +11,7 @@ template <class T>
 Engine::Operation outcome_to(const PendingPointer<T>& pending) {
   return [pending](const swim::Event& event) {
     if (event.kind == swim::Event::Kind::delayed) return;
-    if (event.error) return pending->complete(*event.error);
+    if (event.error) return pending->complete(with_peer_in_detail(*event.error));
     if constexpr (std::is_void_v<T>) {
       pending->complete({});
     } else {

@@ -19,6 +19,12 @@
 
 namespace gossipod::cluster {
 
+// An operation's connection error has the peer in `field`. Callers get it in `detail`.
+[[nodiscard]] inline Error with_peer_in_detail(const Error& error) {
+  const bool names_peer = error.code == Errc::connection_failed || error.code == Errc::busy;
+  return names_peer ? Error{error.code, {}, to_string(error)} : error;
+}
+
 class Engine {
  public:
   using Session = session::Session<Protocol>;

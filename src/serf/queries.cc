@@ -257,7 +257,7 @@ Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
 
 void Queries::send_over_tcp(const Peer& member, Bytes message) {
   const auto sent = context_.operation([this](const Result<void>& outcome) {
-    if (!outcome) context_.drop("response", outcome.error().detail);
+    if (!outcome) context_.drop("response", to_string(outcome.error()));
   });
   context_.node.send_reliable(context_.now, sent, member, message);
 }

@@ -118,7 +118,8 @@ StreamNews StreamTable::peer_finished(TimePoint now, StreamId id) {
   if (!id.incoming() && !stream->one_way) {
     const std::string why =
         "closed without an answer, so this may not be a gossip port; " + label_doubt(envelope_);
-    return give_up(now, *stream, Counter::stream_failed, {Errc::busy, {}, why}, why);
+    return give_up(now, *stream, Counter::stream_failed, {Errc::busy, to_string(stream->peer), why},
+                   why);
   }
   return end(*stream);
 }
@@ -152,7 +153,8 @@ StreamNews StreamTable::closed(TimePoint now, StreamId id, const Error* why) {
     } else if (why != nullptr) {
       error = *why;
     } else if (missing) {
-      error = Error{Errc::connection_failed, {}, "connection closed unexpectedly"};
+      error =
+          Error{Errc::connection_failed, to_string(stream->peer), "connection closed unexpectedly"};
     }
     if (error && !stream->kept) reporter_.count(Counter::stream_failed);
   }
@@ -199,9 +201,10 @@ StreamNews StreamTable::read(TimePoint now, Stream& stream, Bytes bytes, bool la
   }
   std::string what{fault.what};
   if (!fault.detail.empty()) what += ": " + fault.detail;
-  const bool cut = fault.reason == Counter::stream_drop_truncated;
-  return give_up(now, stream, fault.reason,
-                 {cut ? Errc::connection_failed : Errc::protocol, {}, what}, fault.detail);
+  const Error why = fault.reason == Counter::stream_drop_truncated
+                        ? Error{Errc::connection_failed, to_string(stream.peer), what}
+                        : Error{Errc::protocol, {}, what};
+  return give_up(now, stream, fault.reason, why, fault.detail);
 }
 
 // --- What the machine orders, and what is said on a stream
@@ -221,8 +224,9 @@ StreamNews StreamTable::order(TimePoint now, const swim::StreamOrder& order) {
           return give_up(now, *stream, *full,
                          {Errc::too_large, {}, "the message exceeds 20 MiB once it is encrypted"});
         }
-        return give_up(now, *stream, *full,
-                       {Errc::busy, {}, "too many bytes are waiting to be written"});
+        return give_up(
+            now, *stream, *full,
+            {Errc::busy, to_string(stream->peer), "too many bytes are waiting to be written"});
       }
       return {};
     case swim::StreamOrder::Kind::finish:

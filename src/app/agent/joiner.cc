@@ -29,12 +29,19 @@ bool knows_other_host(const Gossipod& node) {
   });
 }
 
+// A connection error begins with the peer's IP address.
+bool names_seed(const Error& error, const std::string& seed) {
+  if (error.code != Errc::connection_failed && error.code != Errc::busy) return error.field == seed;
+  const auto address = parse_host_port(seed);
+  return address && Endpoint::from_ip(address->host, 0);
+}
+
 std::string seed_failures(const JoinReport& report) {
   std::string text = "no other agent answered";
   for (const JoinReport::Seed& seed : report.seeds) {
     if (!seed.error) continue;
-    const std::string why = to_string(*seed.error);
-    text += "; " + (why.starts_with(seed.address) ? why : seed.address + ": " + why);
+    text += "; " + (names_seed(*seed.error, seed.address) ? "" : seed.address + ": ") +
+            to_string(*seed.error);
   }
   return text;
 }

@@ -1,7 +1,6 @@
 #include "cluster/join/join.h"
 
 #include <algorithm>
-#include <string_view>
 #include <utility>
 
 namespace gossipod::cluster {
@@ -18,17 +17,11 @@ const char* unfinished_text(Errc reason) {
   }
 }
 
-// Formats the error for a message that already names the seed. A Link names the peer only in the
-// text, and a custom one may omit it.
+// Formats the error for a message that already names the seed.
 std::string reason(const Seed& seed, const Error& error) {
-  std::string text = to_string(error);
-  const std::string endpoint = seed.place ? to_string(seed.place->endpoint) : std::string{};
-  for (const std::string_view address :
-       {std::string_view{seed.address}, std::string_view{endpoint}}) {
-    const std::string prefix = std::string{address} + ": ";
-    if (text.starts_with(prefix)) text.erase(0, prefix.size());
-  }
-  return text;
+  const bool is_about_seed =
+      error.field == seed.address || (seed.place && error.field == to_string(seed.place->endpoint));
+  return to_string(is_about_seed ? Error{error.code, {}, error.detail} : error);
 }
 
 }  // namespace
@@ -207,7 +200,8 @@ Result<JoinReport> Join::outcome() const {
   for (const Row& row : rows_) {
     const bool only_self = row.error && row.has_self && row.seed.may_be_self;
     if (only_self) report.seeds.push_back({row.seed.address + "+self", std::nullopt});
-    if (!only_self || row.has_others) report.seeds.push_back({row.seed.address, row.error});
+    const auto error = row.error ? std::optional{with_peer_in_detail(*row.error)} : std::nullopt;
+    if (!only_self || row.has_others) report.seeds.push_back({row.seed.address, error});
   }
   if (std::ranges::any_of(rows_, [](const Row& row) { return !row.error; })) return report;
   for (const Errc ended : {Errc::stopped, Errc::cancelled, Errc::left, Errc::name_taken}) {

@@ -110,7 +110,7 @@ void prepare_stream(int descriptor) { set(descriptor, IPPROTO_TCP, TCP_NODELAY, 
 Error send_error(int number) { return {Errc::system, {}, why(number)}; }
 
 Error connection_error(const Endpoint& peer, int number) {
-  return Error{Errc::connection_failed, "", to_string(peer) + ": " + why(number)};
+  return Error{Errc::connection_failed, to_string(peer), why(number)};
 }
 
 }  // namespace gossipod::runtime

@@ -149,8 +149,7 @@ void VirtualStreams::keepalive(EndRef ref) {
   }
   End& peer = *find(other(ref));
   if (end->unanswered_probes == keepalive_probes) {
-    end->broken =
-        Error{Errc::connection_failed, "", to_string(peer.endpoint) + ": connection timed out"};
+    end->broken = Error{Errc::connection_failed, to_string(peer.endpoint), "connection timed out"};
     send(ref, What::reset);
     eventful(ref);
     return;

@@ -227,10 +227,9 @@ void VirtualStreams::arrive(std::uint32_t index) {
     case What::reset:
       if (!end->attached) return conclude(ref);
       end->refused = segment.what == What::refuse && !end->connected;
-      end->broken = Error{Errc::connection_failed, "",
-                          to_string(find(other(ref))->endpoint) +
-                              (segment.what == What::refuse ? ": connection refused"
-                                                            : ": connection reset by peer")};
+      end->broken =
+          Error{Errc::connection_failed, to_string(find(other(ref))->endpoint),
+                segment.what == What::refuse ? "connection refused" : "connection reset by peer"};
       return eventful(ref);
     case What::data:
     case What::finish:
@@ -336,7 +335,7 @@ void VirtualStreams::tell(EndRef ref) {
   } else {
     end_if_flushed(ref);
   }
-  sink.on_stream_closed(now, stream, why ? &*why : nullptr);
+  why ? sink.on_stream_failed(now, stream, *why) : sink.on_stream_closed(now, stream, nullptr);
 }
 
 // False if there is nothing more to tell about it.

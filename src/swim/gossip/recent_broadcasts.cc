@@ -1,7 +1,6 @@
 #include "swim/gossip/recent_broadcasts.h"
 
 #include <algorithm>
-#include <utility>
 
 #include "swim/gossip/broadcast_number.h"
 

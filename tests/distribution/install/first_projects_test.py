@@ -110,7 +110,7 @@ class Installed(Projects, unittest.TestCase):
     def build_tutorial(self, project, commands):
         (self.folder / "CMakeLists.txt").write_text(re.sub(
             r"(?s)include\(FetchContent.*MakeAvailable\(gossipod\)",
-            "find_package(gossipod 0.15 REQUIRED)", project))
+            "find_package(gossipod 0.16 REQUIRED)", project))
         self.shell(commands)
 
     def setUp(self):

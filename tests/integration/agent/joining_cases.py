@@ -144,6 +144,15 @@ class ClosingPorts(unittest.TestCase):
             self.assertEqual(done.returncode, 1)
             self.assertEqual(len(accepted), 5)
 
+    def test_the_log_names_each_seed_once_and_the_address_of_a_host_name(self):
+        own, (by_ip, _), (of_host, _) = free_address(), self.closing_port(), self.closing_port()
+        by_host = of_host.replace("127.0.0.1", "localhost")
+        with Agent("a", "-retry-join", f"{own},{by_ip},{by_host}", address=own) as a:
+            a.wait_for_line("Join failed")
+            line = next(line for line in a.output().splitlines() if "Join failed" in line)
+            self.assertEqual(line.count(f"{by_ip}: "), 1, line)
+            self.assertIn(f"; {by_host}: {of_host}: ", line)
+
     def test_a_good_seed_behind_many_is_not_delayed(self):
         ports = [self.closing_port() for _ in range(20)]
         with Agent("a") as a, Agent("b", "-join", ",".join(p[0] for p in ports), "-join",

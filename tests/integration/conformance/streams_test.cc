@@ -36,6 +36,21 @@ TEST_P(Streams, RefusedIfNobodyListens) {
   EXPECT_FALSE(a->sink[stream].opened);
 }
 
+TEST_P(Streams, AFailureHasThePeerApartFromTheCause) {
+  const auto a = node();
+  const Endpoint nobody = node()->at();
+  const StreamId stream{1};
+  a->link->open(stream, {nobody, {}});
+  ASSERT_TRUE(until([&] { return a->sink[stream].closed; }));
+  const std::optional<Error>& failure = a->sink[stream].failure;
+  ASSERT_TRUE(failure);
+  EXPECT_EQ(failure->field, to_string(nobody));
+  EXPECT_EQ(failure->detail.find(to_string(nobody)), std::string::npos);
+  // A sink that does not override on_stream_failed gets both in `detail`.
+  EXPECT_EQ(a->sink[stream].why->field, "");
+  EXPECT_EQ(a->sink[stream].why->detail, failure->field + ": " + failure->detail);
+}
+
 TEST_P(Streams, WhatIsWrittenBeforeItIsOpenGoesOutInOrder) {
   const auto a = node();
   const auto b = node();
