@@ -84,10 +84,11 @@ class Sink {
   virtual void on_stream_refused(TimePoint /*now*/, StreamId /*stream*/) noexcept {}
   // Both directions are done, or it broke.
   virtual void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept = 0;
-  // If a stream broke, a link may call this instead of on_stream_closed. `why` has the peer's
-  // address in `field` and only the cause in `detail`, so that a message can name the peer once.
-  // The default calls on_stream_closed with both in `detail`. A sink that wraps another should
-  // forward it.
+  // A link may call this wherever this file says that on_stream_closed reports an error, and the
+  // built-in links do. For Errc::connection_failed and Errc::busy, `why` has the peer's address in
+  // `field` and only the cause in `detail`. The default joins both in `detail` and calls
+  // on_stream_closed. A node's own sink keeps them apart, so a sink that wraps it should pass this
+  // call on unchanged; otherwise a failed join's message has the address twice.
   virtual void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
     const Error joined{why.code, {}, to_string(why)};
     on_stream_closed(now, stream, &joined);
