@@ -137,7 +137,8 @@ class Fetched(Projects, unittest.TestCase):
         packages = code_block("library-packages")
         (self.folder / "steps").write_text(
             f"yes | {packages}cd /srv\nREPOSITORY=/repository\n{commands}")
-        hooks = ['git clone --quiet "$REPOSITORY" "$1/repository"', "sync-in . /srv",
+        # --no-local also copies the objects that this repository borrows from another.
+        hooks = ['git clone --quiet --no-local "$REPOSITORY" "$1/repository"', "sync-in . /srv",
                  'chroot "$1" env -i PATH=/usr/sbin:/usr/bin sh -e /srv/steps', "sync-out /srv ."]
         self.shell("unshare --mount --pid --fork --kill-child --mount-proc "
                    "mmdebstrap --variant=minbase --include=sudo bookworm /dev/null "
