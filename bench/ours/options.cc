@@ -29,12 +29,12 @@ constexpr std::string_view usage =
     "  load:     --crowd CONTROL_PORT --nodes N\n"
     "  crowd:    --members N --port PORT --seconds OF_A_FLOOD\n";
 
-constexpr std::array names{"body",    "keys",    "push-pull", "patience",  "nodes",
-                           "at-once", "idle",    "hold",      "changes",   "broadcasts",
-                           "joins",   "kill",    "messages",  "bytes",     "compress",
-                           "packet",  "seconds", "crowd",     "exchanges", "members",
-                           "port",    "every",   "loops",     "apart",     "bonds",
-                           "senders", "rate",    "bandwidth", "drain",     "state-keys"};
+constexpr std::array names{
+    "body",     "keys",       "push-pull",  "patience", "nodes",     "at-once",  "idle",
+    "hold",     "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
+    "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",  "port",
+    "every",    "loops",      "apart",      "bonds",    "senders",   "rate",     "bandwidth",
+    "drain",    "state-keys", "receivers"};
 
 }  // namespace
 
