@@ -31,7 +31,9 @@ class Callbacks final : public Observer {
     begun_ = true;
     begun_.notify_all();
   }
-  void await_begin() const noexcept { begun_.wait(false); }
+  void await_begin() const noexcept {
+    if (!begun_) begun_.wait(false);  // wait() alone would register a waiter for each event
+  }
 
  private:
   const gossipod_handlers given_;

@@ -31,17 +31,17 @@ void MemberView::show(const MemberEntry& entry) {
                       entry.incarnation(), entry.state());
 }
 
-EventView::EventView(const Event& event) : gossipod_event{}, subject_{event.member} {
+EventView::EventView(const Event& event) : gossipod_event{} {
   const bool is_message = event.kind == Event::Kind::message;
   const bool is_conflict = event.kind == Event::Kind::conflict;
-  if (is_message || is_conflict) from_ = to_string(is_message ? event.from : event.other);
+  if (is_message || is_conflict) from_.assign(is_message ? event.from : event.other);
   const bool is_missed = event.kind == Event::Kind::missed;
-  if (is_missed && event.from != Endpoint{}) from_ = to_string(event.from);
+  if (is_missed && event.from != Endpoint{}) from_.assign(event.from);
   struct_size = sizeof(gossipod_event);
   kind = static_cast<std::int32_t>(event.kind);
   cause = static_cast<std::int32_t>(event.cause);
-  member = is_message || is_missed ? nullptr : subject_.get();
-  from = bytes_of(from_);
+  member = is_message || is_missed ? nullptr : subject_.emplace(event.member).get();
+  from = from_.bytes();
   data = bytes_of(event.data);
   sender_name = bytes_of(event.sender_name);
   by = bytes_of(event.by);

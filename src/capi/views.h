@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "capi/endpoint_text.h"
 #include "capi/state_views.h"
 
 namespace gossipod::capi {
@@ -38,8 +39,8 @@ struct EventView : gossipod_event {
   EventView& operator=(const EventView&) = delete;
 
  private:
-  MemberView subject_;
-  std::string from_;
+  std::optional<MemberView> subject_;
+  EndpointText from_;
   std::optional<StateChangeView> change_;
 };
 
@@ -52,7 +53,7 @@ struct HeldEvent {
 // points to it.
 template <class View, class Source = typename View::Source>
 struct Fetched final : HeldEvent<Source>, View {
-  explicit Fetched(Source fetched) : HeldEvent<Source>{std::move(fetched)}, View{this->event} {}
+  explicit Fetched(Source&& fetched) : HeldEvent<Source>{std::move(fetched)}, View{this->event} {}
 };
 
 }  // namespace gossipod::capi

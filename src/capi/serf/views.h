@@ -4,7 +4,7 @@
 #include <gossipod/c.h>
 #include <gossipod/serf/types.h>
 
-#include <deque>
+#include <list>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,7 +34,7 @@ struct SerfEventView : gossipod_serf_event {
   SerfEventView& operator=(const SerfEventView&) = delete;
 
  private:
-  std::deque<SerfMemberView> views_;
+  std::list<SerfMemberView> views_;  // unlike a deque, it allocates nothing while empty
   std::vector<const gossipod_serf_member*> pointers_;
   std::optional<StateChangeView> change_;
 };

@@ -3,12 +3,16 @@
 #include <gossipod/c.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <array>
 #include <cstdlib>
 #include <functional>
 #include <new>
 #include <string>
 
+#include "capi/node.h"
+#include "capi/serf/views.h"
+#include "capi/views.h"
 #include "unit/capi/world.h"
 
 namespace {
@@ -126,6 +130,44 @@ TEST(CMemory, NodeCallsReportAllocationFailureAndRecover) {
   });
   ASSERT_NE(event_of(at, GOSSIPOD_EVENT_UPDATE), nullptr);
   EXPECT_EQ(gossipod_leave(at, patience, nullptr), GOSSIPOD_OK);
+}
+
+// The fewest allocations of several calls, which excludes those that fill a cache or grow a buffer.
+int allocations(const std::function<void()>& call) {
+  constexpr int plenty = 1000;
+  int fewest = plenty;
+  for (int round = 0; round < 20; ++round) {
+    left = plenty;
+    call();
+    fewest = std::min(fewest, plenty - std::exchange(left, -1));
+  }
+  return fewest;
+}
+
+TEST(CMemory, SendingAllocatesNoMoreThanInCpp) {
+  const auto node = started("anna");
+  const auto other = started(long_name);
+  join(node.get(), other.get());
+  const std::string data(100, 'x');
+  EXPECT_LE(allocations([&] { gossipod_broadcast(node.get(), data.data(), 100, nullptr); }),
+            allocations([&] { EXPECT_TRUE(node->running().broadcast(data)); }));
+  EXPECT_LE(allocations([&] {
+              gossipod_send(node.get(), long_name, GOSSIPOD_TEXT, data.data(), 100, nullptr);
+            }),
+            allocations([&] { EXPECT_TRUE(node->running().send(long_name, data)); }));
+}
+
+TEST(CMemory, ViewsOfMessagesDoNotAllocate) {
+  Event message;
+  message.kind = Event::Kind::message;
+  for (const char* ip : {"::", "127.100.100.100", "fd00:1111:2222:3333:4444:5555:6666:7777"}) {
+    message.from = Endpoint::from_ip(ip, 65535).value_or(Endpoint{});
+    const std::string expected = to_string(message.from);
+    EXPECT_EQ(allocations([&] { EXPECT_EQ(text(capi::EventView{message}.from), expected); }), 0);
+  }
+  serf::Event user;
+  user.kind = serf::Event::Kind::user;
+  EXPECT_EQ(allocations([&] { EXPECT_EQ(capi::SerfEventView{user}.member_count, 0U); }), 0);
 }
 
 TEST(CMemory, StateCallsReportAllocationFailure) {
