@@ -297,6 +297,25 @@ GOSSIPOD_EXPORT int32_t gossipod_event_descriptor(const gossipod_node* node);
 GOSSIPOD_EXPORT gossipod_event* gossipod_next_event(gossipod_node* node, int64_t longest);
 GOSSIPOD_EXPORT void gossipod_event_free(gossipod_event* event);
 
+// Many events at once, for languages in which each call of a C function is expensive.
+typedef struct gossipod_event_runs gossipod_event_runs;  // cursor; not thread-safe
+
+// An event, and the messages that directly follow it and differ from it only in their data.
+typedef struct gossipod_event_run {  // allocated by the library
+  size_t struct_size;
+  const gossipod_event* first;
+  gossipod_bytes data;  // of the following messages, back to back
+  const size_t* sizes;  // of each of them
+  size_t count;         // excludes `first`; 0 unless that is a message
+} gossipod_event_run;
+
+// Takes up to `limit` queued events without blocking. Returns NULL if out of memory. The cursor may
+// outlive the node.
+GOSSIPOD_EXPORT gossipod_event_runs* gossipod_event_runs_take(gossipod_node* node, size_t limit);
+// Returns the next run, or NULL at the end. It is valid until the next call on this cursor.
+GOSSIPOD_EXPORT const gossipod_event_run* gossipod_event_runs_next(gossipod_event_runs* runs);
+GOSSIPOD_EXPORT void gossipod_event_runs_free(gossipod_event_runs* runs);
+
 // --- Messages
 
 // Send a UDP datagram to a member or to "ip:port". Delivery is best effort.
@@ -321,6 +340,11 @@ GOSSIPOD_EXPORT gossipod_status gossipod_broadcast(gossipod_node* node, const vo
 GOSSIPOD_EXPORT gossipod_status gossipod_broadcast_within(gossipod_node* node, const void* data,
                                                           size_t data_size, int64_t longest,
                                                           gossipod_error* error);
+// Calls gossipod_broadcast for `count` messages that lie back to back in `data`, and stops at the
+// first failure. Adds the number of messages sent to *sent, also on failure, unless `sent` is NULL.
+GOSSIPOD_EXPORT gossipod_status gossipod_broadcast_many(gossipod_node* node, const void* data,
+                                                        const size_t* sizes, size_t count,
+                                                        size_t* sent, gossipod_error* error);
 // Sets this node's metadata (at most 512 bytes). Blocks until the update has been gossiped.
 GOSSIPOD_EXPORT gossipod_status gossipod_set_metadata(gossipod_node* node, const void* data,
                                                       size_t data_size, int64_t longest,
@@ -668,6 +692,12 @@ GOSSIPOD_EXPORT gossipod_status gossipod_send_event_within(gossipod_node* node, 
                                                            size_t size, const void* payload,
                                                            size_t payload_size, int32_t coalesce,
                                                            int64_t longest, gossipod_error* error);
+// Like gossipod_broadcast_many, for the payloads of user events that have the same name.
+GOSSIPOD_EXPORT gossipod_status gossipod_send_event_many(gossipod_node* node, const char* name,
+                                                         size_t size, int32_t coalesce,
+                                                         const void* data, const size_t* sizes,
+                                                         size_t count, size_t* sent,
+                                                         gossipod_error* error);
 // Sends a query and does not wait for replies. `options` may be NULL. On failure *query is NULL.
 GOSSIPOD_EXPORT gossipod_status gossipod_send_query(gossipod_node* node, const char* name,
                                                     size_t size, const void* payload,

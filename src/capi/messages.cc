@@ -3,6 +3,7 @@
 #include <string_view>
 
 #include "capi/calls.h"
+#include "capi/packed_messages.h"
 
 using gossipod::Gossipod;
 
@@ -41,6 +42,15 @@ gossipod_status gossipod_broadcast_within(gossipod_node* node, const void* data,
                                           int64_t longest, gossipod_error* error) {
   return capi::call(error, &Gossipod::broadcast_within, plain(node),
                     checked(capi::message_of, data, data_size), Duration{longest});
+}
+
+gossipod_status gossipod_broadcast_many(gossipod_node* node, const void* data, const size_t* sizes,
+                                        size_t count, size_t* sent, gossipod_error* error) {
+  const auto broadcast = [&](Gossipod* self) {
+    return capi::send_packed(data, sizes, count, sent,
+                             [self](std::string_view message) { return self->broadcast(message); });
+  };
+  return capi::call(error, broadcast, plain(node));
 }
 
 gossipod_status gossipod_set_metadata(gossipod_node* node, const void* data, size_t data_size,

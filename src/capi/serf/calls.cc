@@ -1,7 +1,10 @@
 // The commands of a Serf member that return no value, each blocking and asynchronous.
 #include <gossipod/serf.h>
 
+#include <string_view>
+
 #include "capi/calls.h"
+#include "capi/packed_messages.h"
 #include "capi/serf/arguments.h"
 
 using gossipod::JoinReport;
@@ -93,6 +96,17 @@ void gossipod_begin_send_event_within(gossipod_node* node, const char* name, siz
   capi::begin(node, tag, &SerfAsync::event_within, checked(capi::serf_of, node),
               capi::name_argument(name, size), capi::payload_argument(payload, payload_size),
               coalesce != 0, Duration{longest});
+}
+
+gossipod_status gossipod_send_event_many(gossipod_node* node, const char* name, size_t size,
+                                         int32_t coalesce, const void* data, const size_t* sizes,
+                                         size_t count, size_t* sent, gossipod_error* error) {
+  const auto send = [&](Serf* self, std::string_view event) {
+    return capi::send_packed(data, sizes, count, sent, [&](std::string_view payload) {
+      return self->event(event, payload, coalesce != 0);
+    });
+  };
+  return capi::call(error, send, checked(capi::serf_of, node), capi::name_argument(name, size));
 }
 
 gossipod_status gossipod_respond(gossipod_node* node, uint64_t query, const void* payload,

@@ -9,7 +9,8 @@ from support.paths import ROOT
 
 STRUCTS = ["bytes", "key", "error", "member", "event", "done", "metric", "handlers", "tag",
            "serf_member", "serf_event", "query_options", "reply", "key_usage", "key_report",
-           "participant", "stamp", "state_change", "state_edit", "state_entry", "state_difference"]
+           "participant", "stamp", "state_change", "state_edit", "state_entry", "state_difference",
+           "event_run"]
 
 
 def test_struct_layouts_match_the_compiler(tmp_path: Path) -> None:
@@ -37,6 +38,6 @@ def test_each_struct_is_compared() -> None:
     _, structs, _ = ffi.list_types()
     named = set(ffi.list_types()[0])
     opaque = {"config", "node", "members", "stats", "serf_members", "query", "rendezvous",
-              "state", "states", "state_entries", "state_differences"}
+              "state", "states", "state_entries", "state_differences", "event_runs"}
     assert {name.removeprefix("gossipod_") for name in named | set(structs)} == {
         *STRUCTS, *opaque, "status", "serf_callback", "weigh"}

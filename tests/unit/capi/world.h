@@ -23,6 +23,7 @@ struct Free {
   void operator()(gossipod_node* node) const { gossipod_node_free(node); }
   void operator()(gossipod_members* members) const { gossipod_members_free(members); }
   void operator()(gossipod_event* event) const { gossipod_event_free(event); }
+  void operator()(gossipod_event_runs* runs) const { gossipod_event_runs_free(runs); }
   void operator()(gossipod_done* done) const { gossipod_done_free(done); }
   void operator()(gossipod_stats* stats) const { gossipod_stats_free(stats); }
   void operator()(gossipod_serf_members* members) const { gossipod_serf_members_free(members); }
