@@ -14,6 +14,7 @@ from gossipod import sync
 from gossipod._library import version
 from gossipod._node import Node, Serf
 from gossipod._signals import exit_on_sigterm
+from gossipod.batches import MessageBatch
 from gossipod.errors import (
     AddressInUse,
     AlreadyLeft,
@@ -105,6 +106,7 @@ __all__ = [
     "MemberUpdated",
     "Members",
     "Message",
+    "MessageBatch",
     "Missed",
     "NameLost",
     "NameTaken",

@@ -8,7 +8,7 @@ from collections.abc import AsyncIterator, Callable, Iterable, Iterator
 from types import TracebackType
 from typing import Any, Self
 
-from gossipod import _library
+from gossipod import _batch_sending, _event_runs, _library
 from gossipod._core import (
     Core,
     Done,
@@ -25,6 +25,7 @@ from gossipod._core import (
 )
 from gossipod._library import Data, lib
 from gossipod._waiting import Deadline
+from gossipod.batches import MessageBatch
 from gossipod.errors import Stopped
 from gossipod.options import to_number
 from gossipod.serf import Reply
@@ -96,6 +97,12 @@ class AsyncCore(Core[E]):
         data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
         await self._run(lib.gossipod_begin_broadcast_within, data, len(data), longest)
 
+    async def broadcast_batch(self, batch: MessageBatch, timeout: float | None = None) -> None:
+        """Broadcasts each unsent message of the batch, and waits for capacity. Raises PeerBusy if
+        there is none after `timeout` seconds. However it ends, `batch.sent` is exact.
+        """
+        await self._run_steps(_batch_sending.broadcasts(self, batch, timeout))
+
     async def ping(self, member: MemberOrName) -> float:
         """Returns the round-trip time to a member, in seconds."""
         name = name_of(member)
@@ -121,8 +128,25 @@ class AsyncCore(Core[E]):
         """
         return _Events(self)
 
+    async def next_events(self, limit: int = _event_runs.DEFAULT_LIMIT) -> list[E]:
+        """Waits like events(), and returns up to `limit` queued events. The list is empty once the
+        node has stopped. A cancelled call takes no events.
+        """
+        limit = _event_runs.checked_limit(limit)
+        await asyncio.sleep(0)  # lets other tasks run even if the queue is never empty
+        while True:
+            over = self._over()  # checked first, so that no final event is missed
+            if (events := self._next_events(limit)) or over:
+                return events
+            await self._event_or_stop()
+
+    async def _run_steps(self, pauses: Iterator[float]) -> None:
+        for pause in pauses:
+            await asyncio.sleep(pause)
+
     async def _leave(self, begin: Callable[..., None], timeout: float | None) -> None:
         """Has a timeout of its own, because asyncio.timeout would discard the reason."""
+        self._leave_called = True
         tag = next(self._tags)
         with self._operation(begin, tag=tag) as done:
             await asyncio.wait([done], timeout=timeout)
@@ -136,6 +160,7 @@ class AsyncCore(Core[E]):
         loop = asyncio.get_running_loop()
         deadline = loop.time() + self._leave_timeout
         cancelled = None
+        self._leave_called = True
         with self._operation(self._begin_leave) as done:
             while not done.done() and (left := deadline - loop.time()) > 0:
                 try:

@@ -1,17 +1,19 @@
 """Waits for a node's operations and events by blocking the calling thread."""
 
 import contextlib
+import time
 from collections.abc import Callable, Iterable, Iterator
 from types import TracebackType
 from typing import Any, Self
 
-from gossipod import _library
+from gossipod import _batch_sending, _event_runs, _library
 from gossipod._core import (
     Core,
     Done,
     E,
     M,
     MemberOrName,
+    T,
     ends_wait,
     leaves_gracefully,
     listed,
@@ -22,6 +24,7 @@ from gossipod._core import (
 )
 from gossipod._library import Data, lib
 from gossipod._waiting import Deadline, Results, wait_readable
+from gossipod.batches import MessageBatch
 from gossipod.errors import Stopped, TimedOut
 from gossipod.options import to_number
 from gossipod.state import Stamp, StateBatch
@@ -54,7 +57,7 @@ class BlockingCore(Core[E]):
         try:
             if leaves_gracefully(exception):
                 with contextlib.suppress(Stopped, TimedOut):
-                    self._run(self._leave_timeout, self._begin_leave)
+                    self._leave(self._begin_leave, self._leave_timeout)
         finally:
             self.stop()
 
@@ -67,7 +70,7 @@ class BlockingCore(Core[E]):
         """Leaves gracefully. Raises TimedOut with the reason unless a member has acknowledged that,
         and all live members have this node's broadcasts. Idempotent.
         """
-        self._run(timeout, lib.gossipod_begin_leave)
+        self._leave(lib.gossipod_begin_leave, timeout)
 
     def send_reliable(self, member: MemberOrName, data: Data, timeout: float | None = None) -> None:
         """Sends a message over TCP. Returns once the operating system has accepted it."""
@@ -78,6 +81,12 @@ class BlockingCore(Core[E]):
         """Like broadcast(), but waits up to `timeout` seconds for capacity."""
         data, longest = _library.bytes_of("data", data), to_number("timeout", "time", timeout)
         self._run(None, lib.gossipod_begin_broadcast_within, data, len(data), longest)
+
+    def broadcast_batch(self, batch: MessageBatch, timeout: float | None = None) -> None:
+        """Broadcasts each unsent message of the batch, and waits for capacity. Raises PeerBusy if
+        there is none after `timeout` seconds. However it ends, `batch.sent` is exact.
+        """
+        self._run_steps(_batch_sending.broadcasts(self, batch, timeout))
 
     def ping(self, member: MemberOrName, timeout: float | None = None) -> float:
         """Returns the round-trip time to a member, in seconds."""
@@ -102,16 +111,35 @@ class BlockingCore(Core[E]):
         """Yields all events from the node's start until it stops, or until no event has arrived for
         `timeout` seconds. Events are queued until they are read.
         """
-        while True:
-            deadline = Deadline(timeout)
-            while True:
-                over = self._over()  # checked first, so that no final event is missed
-                if event := self._next_event():
-                    break
-                if over or deadline.passed():
-                    return
-                wait_readable(self._event_descriptors(), deadline)
+        while event := self._wait_for_events(self._next_event, timeout):
             yield event
+
+    def next_events(
+        self, limit: int = _event_runs.DEFAULT_LIMIT, timeout: float | None = None
+    ) -> list[E]:
+        """Waits like events(), and returns up to `limit` queued events. The list is empty once the
+        node has stopped, or if no event has arrived for `timeout` seconds.
+        """
+        limit = _event_runs.checked_limit(limit)
+        return self._wait_for_events(lambda: self._next_events(limit), timeout)
+
+    def _wait_for_events(self, take: Callable[[], T], timeout: float | None) -> T:
+        """Repeats `take` until it returns something, the node stops or the timeout expires."""
+        deadline = Deadline(timeout)
+        while True:
+            over = self._over()  # checked first, so that no final event is missed
+            if (taken := take()) or over or deadline.passed():
+                return taken
+            wait_readable(self._event_descriptors(), deadline)
+
+    def _run_steps(self, pauses: Iterator[float]) -> None:
+        for pause in pauses:
+            if pause:
+                time.sleep(pause)
+
+    def _leave(self, begin: Callable[..., None], timeout: float | None) -> None:
+        self._leave_called = True
+        self._run(timeout, begin)
 
     def _wait_until(
         self, members: Callable[[], M], condition: Callable[[M], object], timeout: float | None

@@ -10,7 +10,7 @@ import weakref
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any, Generic, TypeAlias, TypeVar, Unpack
 
-from gossipod import _event_values, _library, _serf_values, options
+from gossipod import _event_runs, _event_values, _library, _serf_values, options
 from gossipod._library import Data, Handle, check, ffi, lib
 from gossipod.errors import ConfigError, Error, Stopped, TimedOut
 from gossipod.events import Event
@@ -123,6 +123,7 @@ def leave_all() -> None:
     """Makes the running nodes leave and stop, without an event loop. Ignores errors."""
     nodes, began = running_nodes(), time.monotonic()
     for node in nodes:  # so that a slow leave does not delay the others
+        node._leave_called = True
         node._begin_leave(node._node, next(node._tags))
     for node in nodes:
         restarts = node._begin_leave is not lib.gossipod_begin_leave
@@ -158,6 +159,7 @@ class Core(Generic[E]):
         more: Mapping[str, object],
     ) -> None:
         self._stopped = False
+        self._leave_called = False
         self._begin_leave = lib.gossipod_begin_leave  # also for the end of a `with` block
         self._process = 0  # PID of the process that started the node
         self._tags = itertools.count(1)
@@ -189,6 +191,10 @@ class Core(Generic[E]):
         return [lib.gossipod_event_descriptor(self._own())]
 
     def _next_event(self) -> E | None:
+        """Does not wait."""
+        raise NotImplementedError
+
+    def _next_events(self, limit: int) -> list[E]:
         """Does not wait."""
         raise NotImplementedError
 
@@ -418,3 +424,6 @@ class NodeCore(Core[Event]):
 
     def _next_event(self) -> Event | None:
         return self._next_plain_event()
+
+    def _next_events(self, limit: int) -> list[Event]:
+        return _event_runs.take(self._started(), limit)

@@ -5,11 +5,12 @@ from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable, Mapping
 from typing import Any
 
-from gossipod import _library, _serf_core
+from gossipod import _batch_sending, _library, _serf_core
 from gossipod._asyncio import AsyncCore
 from gossipod._core import Done, MemberOrName, NodeCore
 from gossipod._library import Data, lib
 from gossipod._serf_core import SerfCore
+from gossipod.batches import MessageBatch
 from gossipod.errors import Stopped
 from gossipod.events import Event
 from gossipod.members import Members
@@ -75,6 +76,17 @@ class Serf(AsyncCore[SerfEvent], SerfCore):
     ) -> None:
         """Like send_event(), but waits up to `timeout` seconds instead of raising PeerBusy."""
         await self._run(_serf_core.send_event_within(name, payload, coalesce, timeout))
+
+    async def send_event_batch(
+        self,
+        name: str,
+        batch: MessageBatch,
+        timeout: float | None = None,
+        *,
+        coalesce: bool = False,
+    ) -> None:
+        """Like broadcast_batch(), but each message is the payload of a user event."""
+        await self._run_steps(_batch_sending.user_events(self, name, batch, timeout, coalesce))
 
     async def query(
         self,

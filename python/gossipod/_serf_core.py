@@ -7,14 +7,14 @@ import os
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
-from typing import Any, TypeAlias, Unpack, get_args
+from typing import Any, TypeAlias, TypeGuard, Unpack, get_args
 
-from gossipod import _library, _serf_values, options
+from gossipod import _event_runs, _library, _serf_values, options
 from gossipod._core import DEFAULT_BIND, Core, Done, MemberOrName, c_key, listed, name_of
 from gossipod._library import Data, check, encoded, ffi, lib
 from gossipod._serf_values import Arguments
 from gossipod.errors import ConfigError
-from gossipod.events import Isolated, Message, Missed, Reconnected
+from gossipod.events import Event, Isolated, Message, Missed, Reconnected
 from gossipod.serf import (
     KeyAction,
     KeyReport,
@@ -94,26 +94,43 @@ class SerfCore(Core[SerfEvent]):
         return [*super()._event_descriptors(), lib.gossipod_serf_event_descriptor(self._own())]
 
     def _next_event(self) -> SerfEvent | None:
-        event = self._queued_event()
-        if isinstance(event, NameLost):
-            self.stop()
-        return event
-
-    def _queued_event(self) -> SerfEvent | None:
         """Merges the library's two event queues."""
+        if event := self._next_serf_event():
+            return event
+        while plain := self._next_plain_event():
+            if _is_reported(plain):
+                return plain
+        return None
+
+    def _next_events(self, limit: int) -> list[SerfEvent]:
+        events: list[SerfEvent] = []
+        while len(events) < limit and (event := self._next_serf_event()):
+            events.append(event)
+        while plain := _event_runs.take(self._started(), limit - len(events)):
+            events += filter(_is_reported, plain)
+        return events
+
+    def _next_serf_event(self) -> SerfEvent | None:
         if not self._pending and (event := lib.gossipod_next_serf_event(self._started(), 0)):
             try:
                 self._pending.extend(_serf_values.to_events(event))
             finally:
                 lib.gossipod_serf_event_free(event)
         try:
-            return self._pending.popleft()  # another thread may have taken it
+            oldest = self._pending.popleft()  # another thread may have taken it
         except IndexError:
-            plain = self._next_plain_event()
-            while isinstance(plain, Missed) and plain.sender:  # Serf's queue reports it by name
-                plain = self._next_plain_event()
-            assert plain is None or isinstance(plain, Message | Missed | Isolated | Reconnected)
-            return plain
+            return None
+        if isinstance(oldest, NameLost):
+            self.stop()
+        return oldest
+
+
+def _is_reported(plain: Event) -> TypeGuard[SerfEvent]:
+    """Whether the application gets this event of the underlying node."""
+    if isinstance(plain, Message):
+        return True
+    assert isinstance(plain, Missed | Isolated | Reconnected)
+    return not (isinstance(plain, Missed) and plain.sender)  # Serf's queue reports it by name
 
 
 def _stored_keys(path: str | os.PathLike[str]) -> list[str]:

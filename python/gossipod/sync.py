@@ -10,11 +10,12 @@ signal handler may call any method meanwhile.
 import contextlib
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
-from gossipod import _library, _serf_core
+from gossipod import _batch_sending, _library, _serf_core
 from gossipod._blocking import BlockingCore
 from gossipod._core import Done, MemberOrName, NodeCore
 from gossipod._library import Data, lib
 from gossipod._serf_core import SerfCore
+from gossipod.batches import MessageBatch
 from gossipod.errors import Stopped
 from gossipod.events import Event
 from gossipod.members import Members
@@ -47,7 +48,7 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
 
     def leave(self, timeout: float | None = None, *, restart: bool = False) -> None:
         """Like Node.leave. With `restart`, the snapshot keeps its members for the next start."""
-        self._run(timeout, self._choose_leave(restart))
+        self._leave(self._choose_leave(restart), timeout)
 
     def force_leave(
         self, member: MemberOrName, timeout: float | None = None, *, prune: bool = False
@@ -81,6 +82,17 @@ class Serf(BlockingCore[SerfEvent], SerfCore):
     ) -> None:
         """Like send_event(), but waits up to `timeout` seconds instead of raising PeerBusy."""
         self._run(None, _serf_core.send_event_within(name, payload, coalesce, timeout))
+
+    def send_event_batch(
+        self,
+        name: str,
+        batch: MessageBatch,
+        timeout: float | None = None,
+        *,
+        coalesce: bool = False,
+    ) -> None:
+        """Like broadcast_batch(), but each message is the payload of a user event."""
+        self._run_steps(_batch_sending.user_events(self, name, batch, timeout, coalesce))
 
     def query(
         self,
