@@ -2,6 +2,9 @@
 
 import asyncio
 import itertools
+import json
+import subprocess
+import sys
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
@@ -13,6 +16,7 @@ from conftest import PATIENCE, until
 from gossipod import Joined, Message, MessageBatch, Missed, UserEvent, sync
 from signals_test import signal_at
 from support.code_blocks import code_block
+from support.paths import ROOT
 from support.waiting import wait_until
 
 Options = dict[str, Any]
@@ -270,3 +274,12 @@ async def test_the_manual(options: Options, capsys: pytest.CaptureFixture[str]) 
     await consuming
     assert sorted(received) == sorted(numbered(2000))
     assert capsys.readouterr().out == "sent 2000 of 2000\n"
+
+
+@pytest.mark.parametrize("batch", [1, 500])
+def test_the_benchmark_runs(batch: int) -> None:
+    command = [sys.executable, str(ROOT / "bench/python_messages.py"), "--receivers=2",
+               "--seconds=0.1", f"--batch={batch}"]
+    figures = json.loads(subprocess.check_output(command, timeout=4 * PATIENCE))
+    assert figures.keys() == {"messages_per_second", "cpu_us_per_delivery", "delivered_percent"}
+    assert figures["delivered_percent"] == 100
