@@ -67,20 +67,6 @@ class JoinRun {
   Joins joins_;
 };
 
-// The baseline commit has no such option.
-template <class AnyConfig>
-void set_bandwidth(AnyConfig& config, [[maybe_unused]] std::size_t bytes_per_second) {
-  if constexpr (requires { config.broadcast_bandwidth; }) {
-    config.broadcast_bandwidth = static_cast<std::uint32_t>(bytes_per_second);
-  }
-}
-
-// The baseline commit has no replicated state.
-template <class AnyConfig>
-void enable_state(AnyConfig& config) {
-  if constexpr (requires { config.state; }) config.state = true;
-}
-
 }  // namespace
 
 std::string name_of(std::size_t node) { return "node-" + std::to_string(node); }
@@ -98,8 +84,10 @@ Cluster::Cluster(const Options& options, std::size_t first_name)
 void Cluster::start_node(std::shared_ptr<EventHandler> handler) {
   auto config = options_.config(name_of(first_name_ + nodes_.size())).build();
   if (!config) give_up("failed", to_string(config.error()));
-  if (options_.given("bandwidth")) set_bandwidth(*config, options_.count("bandwidth", 0));
-  if (options_.count("state-keys", 0) > 0) enable_state(*config);
+  if (options_.given("bandwidth")) {
+    config->broadcast_bandwidth = static_cast<std::uint32_t>(options_.count("bandwidth", 0));
+  }
+  if (options_.count("state-keys", 0) > 0) config->state = true;
   Parts parts;
   parts.handler = handler ? std::move(handler) : watch_.handler_of(nodes_.size());
   parts.observer = std::make_shared<Silent>();
@@ -119,6 +107,14 @@ Joins Cluster::join(std::size_t first, std::size_t end, std::size_t at_once,
   JoinRun run{at_once};
   for (std::size_t i = first; i < end; ++i) run.start(nodes_[i], seeds);
   return run.finish(patience_);
+}
+
+void Cluster::complete_member_lists() {
+  if (!wait_until_all_is_told()) give_up("failed", "a gossip queue never drained");
+  for (std::size_t i = 1; i < nodes_.size(); ++i) {
+    if (nodes_[i].members().size() == nodes_.size()) continue;
+    if (const Joins joins = join(i, i + 1, 1); joins.failed > 0) give_up("failed", joins.why);
+  }
 }
 
 void Cluster::kill(std::size_t node) {
@@ -186,6 +182,16 @@ double Cluster::sum(Counter counter) const {
   double sum = 0;
   for (const Gossipod& node : nodes_) sum += static_cast<double>(node.stats()[counter]);
   return sum;
+}
+
+double Cluster::streams_besides_push_pulls() const {
+  double streams = 0;
+  for (const Gossipod& node : nodes_) {
+    const Stats stats = node.stats();
+    streams += static_cast<double>(stats[Counter::streams_opened]) -
+               static_cast<double>(stats[Counter::push_pulls]);
+  }
+  return streams;
 }
 
 std::string Cluster::body() const {

@@ -44,6 +44,8 @@ class Cluster {
   [[nodiscard]] Joins join(std::size_t first, std::size_t end, std::size_t at_once);
   [[nodiscard]] Joins join(std::size_t first, std::size_t end, std::size_t at_once,
                            const std::string& seed);
+  // Lets each node that missed a join through gossip join again, to save the wait for a push-pull.
+  void complete_member_lists();
   void kill(std::size_t node);  // without a word; it does not count any more
 
   // False when patience is over.
@@ -56,6 +58,7 @@ class Cluster {
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
   [[nodiscard]] Traffic traffic() const;
   [[nodiscard]] double sum(Counter counter) const;  // over all nodes
+  [[nodiscard]] double streams_besides_push_pulls() const;  // opened by all nodes
   [[nodiscard]] std::string body() const;
   [[nodiscard]] Watch& watch() { return watch_; }
   [[nodiscard]] Duration patience() const { return patience_; }

@@ -112,6 +112,7 @@ void ClusterRun::start() {
   if (joins.failed > 0) figures_.note("join_failure", joins.why);
   for (double& seconds : joins.seconds) seconds *= 1000;
   figures_.spread("join_ms", joins.seconds);
+  if (options_.count("rejoin", 0) > 0) cluster_.complete_member_lists();
   if (!cluster_.wait_for_all_to_see_all()) {
     end("did not converge, " + cluster_.who_misses_whom() + "; " + std::to_string(joins.failed) +
         " joins failed");
@@ -133,11 +134,11 @@ void ClusterRun::settle() {
 // Nothing queued, and no stream opened for a while: bonds are looked for once a second.
 void ClusterRun::rest() {
   settle();
-  if (options_.given("push-pull")) return;
-  for (double streams = -1; streams != cluster_.traffic().streams;) {
-    streams = cluster_.traffic().streams;
+  double streams = 0;
+  do {
+    streams = cluster_.streams_besides_push_pulls();
     std::this_thread::sleep_for(3s);
-  }
+  } while (streams != cluster_.streams_besides_push_pulls());
   std::this_thread::sleep_for(3s);  // a node notices a closed incoming bond only after up to 5 s
 }
 
@@ -145,12 +146,6 @@ void ClusterRun::idle() {
   const double window = options_.number("idle", 0);
   if (window <= 0) return;
   rest();
-  if (options_.count("hold", 0) > 0) {  // somebody looks at this process from outside
-    std::puts("{\"ready\": 1}");
-    std::fflush(stdout);
-    while (std::getchar() != '\n') {
-    }
-  }
   const double cpu = processor_seconds();
   const Traffic before = cluster_.traffic();
   const double late = cluster_.sum(Counter::late_turns);

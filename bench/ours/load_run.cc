@@ -16,6 +16,7 @@ void run_load(const Options& options) {
   for (std::size_t i = 0; i < nodes; ++i) cluster.start_node();
   const Joins joins = cluster.join(1, nodes, 1);
   if (joins.failed > 0) give_up("failed", joins.why);
+  cluster.complete_member_lists();
   if (!cluster.wait_for_all_to_see_all() || !cluster.wait_until_all_is_told()) {
     give_up("failed", "did not converge");
   }

@@ -14,7 +14,7 @@ constexpr std::string_view usage =
     "               [--name value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
     "            --bonds N\n"
-    "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --hold 0|1\n"
+    "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --rejoin 0|1\n"
     "            --changes N --broadcasts N --joins N --kill N\n"
     "  pair:     --nodes N --at-once N --idle SECONDS (--loops is per process)\n"
     "  broadcast: --nodes N --senders N --rate PER_SECOND --seconds SECONDS --bytes N\n"
@@ -31,7 +31,7 @@ constexpr std::string_view usage =
 
 constexpr std::array names{
     "body",     "keys",       "push-pull",  "patience", "nodes",     "at-once",  "idle",
-    "hold",     "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
+    "rejoin",   "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
     "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",  "port",
     "every",    "loops",      "apart",      "bonds",    "senders",   "rate",     "bandwidth",
     "drain",    "state-keys", "receivers"};
@@ -80,10 +80,9 @@ Body Options::body() const {
 }
 
 ConfigBuilder Options::config(std::string_view name) const {
-  using namespace std::chrono_literals;
   ConfigBuilder builder;
   builder.with_name(name).with_addr("127.0.0.1").with_port(0).with_body(body());
-  builder.with_push_pull_interval(given("push-pull") ? seconds("push-pull", 30) : Duration{1h});
+  if (given("push-pull")) builder.with_push_pull_interval(seconds("push-pull", 0));
   if (count("keys", 0) > 0) builder.with_key("000102030405060708090a0b0c0d0e0f");
   if (given("bonds")) builder.with_bonds(static_cast<std::uint32_t>(count("bonds", 0)));
   if (count("compress", 1) == 0) builder.with_compression(false);

@@ -24,8 +24,7 @@ class Options {
   [[nodiscard]] Duration seconds(std::string_view name, double otherwise) const;
 
   [[nodiscard]] Body body() const;
-  // The LAN profile on loopback: a free port, no push-pulls unless --push-pull says how often,
-  // plain unless --keys.
+  // The default configuration on a free loopback port, with the settings that the options name.
   [[nodiscard]] ConfigBuilder config(std::string_view name) const;
 
  private:

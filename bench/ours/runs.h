@@ -20,7 +20,7 @@ void run_bare(const Options& options);      // the datagrams of an idle node, an
 void run_broadcast(const Options& options);
 // One cluster in two processes, for more nodes than one has descriptors for.
 void run_pair(const Options& options);
-// Replicated state, for bench/state.py.
+// Replicated state.
 void run_state(const Options& options);
 
 }  // namespace gossipod::bench

@@ -112,9 +112,9 @@ void StateRun::idle() {
   Cluster& members = cluster_.members();
   wait_for(Clock::now(), [&] {
     const bool drained = members.wait_until_all_is_told();
-    const double streams = members.traffic().streams;
+    const double streams = members.streams_besides_push_pulls();
     std::this_thread::sleep_for(3s);
-    return drained && members.traffic().streams == streams;
+    return drained && members.streams_besides_push_pulls() == streams;
   });
   std::this_thread::sleep_for(3s);  // a node notices a closed incoming bond only after up to 5 s
 
@@ -192,6 +192,7 @@ void StateRun::crashes() {
 }
 
 void StateRun::finish() {
+  figures_.note("body", cluster_.members().body());
   figures_.set("false_suspicions", static_cast<double>(cluster_.false_suspicions()));
   figures_.print();
   std::_Exit(0);  // stopping the nodes one by one would start a failure detection for each

@@ -77,6 +77,21 @@ func (c *cluster) join(first, end, atOnce int) joins {
 	return all
 }
 
+// Lets each node that missed a join through gossip join again, to save the wait for a push-pull.
+func (c *cluster) completeMemberLists() {
+	if !c.waitUntilAllIsTold() {
+		figures{}.giveUp("a gossip queue never drained")
+	}
+	for i := 1; i < len(c.nodes); i++ {
+		if c.nodes[i].NumMembers() == len(c.nodes) {
+			continue
+		}
+		if joined := c.join(i, i+1, 1); joined.failed > 0 {
+			figures{}.giveUp("%s", joined.why)
+		}
+	}
+}
+
 func (c *cluster) kill(node int) {
 	c.killed[node] = true
 	c.nodes[node].Shutdown()

@@ -3,7 +3,6 @@ package main
 import (
 	"fmt"
 	"math"
-	"os"
 	"time"
 )
 
@@ -61,6 +60,9 @@ func (r *clusterRun) start() {
 		r.figures["join_failure"] = all.why
 	}
 	r.figures.spread("join_ms", times(1000, all.seconds))
+	if r.options.count("rejoin", 0) > 0 {
+		r.cluster.completeMemberLists()
+	}
 	if !r.cluster.waitForAllToSeeAll() {
 		r.figures.giveUp("did not converge, %d joins failed", all.failed)
 	}
@@ -82,15 +84,10 @@ func (r *clusterRun) settle() {
 	}
 }
 
-// Nothing queued, and no stream opened for a second.
+// Nothing queued, and then the shortest pause that gossipod gets.
 func (r *clusterRun) rest() {
 	r.settle()
-	if _, comparing := r.options["push-pull"]; comparing {
-		return
-	}
-	for streams := -1.0; streams != trafficNow().streams; time.Sleep(time.Second) {
-		streams = trafficNow().streams
-	}
+	time.Sleep(6 * time.Second)
 }
 
 func (r *clusterRun) idle() {
@@ -99,10 +96,6 @@ func (r *clusterRun) idle() {
 		return
 	}
 	r.rest()
-	if r.options.count("hold", 0) > 0 { // somebody looks at this process from outside
-		fmt.Println(`{"ready": 1}`)
-		os.Stdin.Read(make([]byte, 1))
-	}
 	cpu, before, objects, begin := processorSeconds(), trafficNow(), heapObjects(), time.Now()
 	time.Sleep(time.Duration(window * float64(time.Second)))
 	seconds := time.Since(begin).Seconds()

@@ -13,6 +13,7 @@ func runLoad(o options) {
 	if joined := c.join(1, nodes, 1); joined.failed > 0 {
 		f.giveUp("%s", joined.why)
 	}
+	c.completeMemberLists()
 	if !c.waitForAllToSeeAll() || !c.waitUntilAllIsTold() {
 		f.giveUp("did not converge")
 	}

@@ -51,13 +51,12 @@ func (o options) patience() time.Duration { return o.seconds("patience", 60) }
 
 var sealingKey = []byte{0, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15}
 
-// The LAN profile on loopback, without push-pulls unless --push-pull says how often, plain unless
-// --keys; no log.
+// The LAN profile on a free loopback port, with the settings that the options name, and no log.
 func (o options) config(name string) *memberlist.Config {
 	config := memberlist.DefaultLANConfig()
 	config.Name = name
 	config.BindAddr, config.BindPort, config.AdvertisePort = "127.0.0.1", 0, 0
-	config.PushPullInterval = o.seconds("push-pull", 0)
+	config.PushPullInterval = o.seconds("push-pull", config.PushPullInterval.Seconds())
 	config.EnableCompression = o.count("compress", 1) > 0
 	if o.count("keys", 0) > 0 {
 		config.SecretKey = sealingKey

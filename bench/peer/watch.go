@@ -1,6 +1,9 @@
 package main
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -127,9 +130,23 @@ func (e *ear) GetBroadcasts(overhead, limit int) [][]byte {
 	return e.queue.GetBroadcasts(overhead, limit)
 }
 
-func (e *ear) LocalState(bool) []byte        { return nil }
-func (e *ear) MergeRemoteState([]byte, bool) {}
-func (e *ear) NotifyJoin(*memberlist.Node)   {}
+// As in Serf, a push-pull delivers the single broadcasts that gossip has missed.
+func (e *ear) LocalState(join bool) []byte {
+	e.mutex.Lock()
+	defer e.mutex.Unlock()
+	if join {
+		return nil
+	}
+	return []byte(strings.Join(slices.Collect(maps.Keys(e.had)), "\n"))
+}
+
+func (e *ear) MergeRemoteState(state []byte, _ bool) {
+	for text := range strings.SplitSeq(string(state), "\n") {
+		e.watch.saw(e.node, message, text)
+	}
+}
+
+func (e *ear) NotifyJoin(*memberlist.Node) {}
 func (e *ear) NotifyLeave(node *memberlist.Node) {
 	if l := e.watch.ledger; l != nil {
 		l.onDead(e.node, node.Name)

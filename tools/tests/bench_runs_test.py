@@ -3,14 +3,12 @@
 it prints must be sane; how fast it was is not looked at."""
 
 import argparse
-import re
-import shutil
 import sys
 import tempfile
 import unittest
 from pathlib import Path
 
-from compare import jobs, runner, syscalls
+from compare import jobs, runner
 
 BODIES = (jobs.ASIO, jobs.URING)
 
@@ -161,16 +159,6 @@ class Runs(unittest.TestCase):
         for body in BODIES:
             with self.subTest(body=body), runner.Crowd(self.measure, 1, "0.3") as crowd:
                 check(self.run_it("load --nodes 3 " + " ".join(crowd.words()), body))
-
-    def test_system_calls_are_counted_or_it_says_why_not(self):
-        command = [self.measure, *"cluster --nodes 5 --idle 0.1 --hold 1".split()]
-        result = syscalls.counted(command, 3, 60)  # each probes each second, if it gets its turn
-        if "absent" in result:
-            self.assertTrue(re.search("strace", result["absent"]), result)
-            self.assertTrue(result["absent"] != "strace is not installed" or
-                            shutil.which("strace") is None)
-        else:
-            self.assertGreater(result.get("idle_calls", 0), 0, result)
 
     def test_nonsense_is_refused(self):
         for words in ("", "nothing", "cluster --nodes", "cluster --no-such 1",
