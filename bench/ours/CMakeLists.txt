@@ -14,6 +14,7 @@ add_executable(measure
   ledger.cc
   load_run.cc
   main.cc
+  member_run.cc
   options.cc
   pair_run.cc
   process.cc

@@ -57,7 +57,7 @@ class Cluster {
   [[nodiscard]] Gossipod& node(std::size_t i) { return nodes_[i]; }
   [[nodiscard]] std::size_t size() const { return nodes_.size(); }
   [[nodiscard]] Traffic traffic() const;
-  [[nodiscard]] double sum(Counter counter) const;  // over all nodes
+  [[nodiscard]] double sum(Counter counter) const;          // over all nodes
   [[nodiscard]] double streams_besides_push_pulls() const;  // opened by all nodes
   [[nodiscard]] std::string body() const;
   [[nodiscard]] Watch& watch() { return watch_; }

@@ -17,7 +17,8 @@ int main(int argc, char** argv) {
       Run{"cluster", run_cluster},     Run{"reliable", run_reliable}, Run{"packet", run_packet},
       Run{"decode", run_decode},       Run{"seal", run_seal},         Run{"crowd", run_crowd},
       Run{"load", run_load},           Run{"view", run_view},         Run{"bare", run_bare},
-      Run{"broadcast", run_broadcast}, Run{"pair", run_pair},         Run{"state", run_state}};
+      Run{"broadcast", run_broadcast}, Run{"pair", run_pair},         Run{"state", run_state},
+      Run{"member", run_member}};
   const auto options = Options::parse(argc, argv);
   if (!options) return 2;
   for (const Run& run : runs) {

@@ -10,8 +10,9 @@ namespace gossipod::bench {
 namespace {
 
 constexpr std::string_view usage =
-    "usage: measure cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd|state\n"
-    "               [--name value]...\n"
+    "usage: measure "
+    "cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd|state|member\n"
+    "               [--option value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
     "            --bonds N\n"
     "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --rejoin 0|1\n"
@@ -21,6 +22,7 @@ constexpr std::string_view usage =
     "            --bandwidth BYTES_PER_SECOND --idle SECONDS --drain SECONDS --kill 0|1\n"
     "  state:    --nodes N --state-keys N (0: state is off) --idle SECONDS --changes N\n"
     "            --seconds OF_WRITING --joins N --kill N\n"
+    "  member:   --name NAME\n"
     "  reliable: --messages N --bytes N --compress 0|1\n"
     "  decode:   --packet FILE --seconds SECONDS        seal: --seconds SECONDS\n"
     "  packet:   --packet FILE\n"
@@ -34,7 +36,7 @@ constexpr std::array names{
     "rejoin",   "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
     "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",  "port",
     "every",    "loops",      "apart",      "bonds",    "senders",   "rate",     "bandwidth",
-    "drain",    "state-keys", "receivers"};
+    "drain",    "state-keys", "receivers",  "name"};
 
 }  // namespace
 

@@ -20,6 +20,8 @@ void run_bare(const Options& options);      // the datagrams of an idle node, an
 void run_broadcast(const Options& options);
 // One cluster in two processes, for more nodes than one has descriptors for.
 void run_pair(const Options& options);
+// One node of a cluster of separate processes, for bench/processes.py.
+void run_member(const Options& options);
 // Replicated state.
 void run_state(const Options& options);
 

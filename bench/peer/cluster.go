@@ -26,7 +26,10 @@ func start(config *memberlist.Config, e *ear) (*memberlist.Memberlist, error) {
 	if err != nil {
 		return nil, err
 	}
-	config.Transport, config.Delegate, config.Events = transport, e, e
+	config.Transport, config.Delegate = transport, e
+	if config.Events == nil {
+		config.Events = e
+	}
 	list, err := memberlist.Create(config)
 	e.list = list
 	return list, err

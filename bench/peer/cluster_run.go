@@ -172,11 +172,7 @@ func (r *clusterRun) spreading(name string, kind kind, text string, do func(node
 
 func (r *clusterRun) changes() {
 	r.spreading("change", update, "metadata, version %d", func(node int, text string) {
-		e := r.cluster.ears[node]
-		e.mutex.Lock()
-		e.metadata = []byte(text)
-		e.mutex.Unlock()
-		if err := e.list.UpdateNode(r.options.patience()); err != nil {
+		if err := r.cluster.ears[node].setMetadata(text, r.options.patience()); err != nil {
 			r.figures.giveUp("%v", err)
 		}
 	})

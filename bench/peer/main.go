@@ -25,9 +25,9 @@ func version() {
 func main() {
 	runs := map[string]func(options){"cluster": runCluster, "reliable": runReliable,
 		"load": runLoad, "decode": runDecode, "seal": runSeal, "view": runView, "broadcast": runBroadcast,
-		"version": func(options) { version() }}
+		"member": runMember, "version": func(options) { version() }}
 	if len(os.Args) < 2 || runs[os.Args[1]] == nil {
-		fmt.Fprintln(os.Stderr, "usage: measure_memberlist cluster|broadcast|load|reliable|decode|seal|view|version [--name value]...")
+		fmt.Fprintln(os.Stderr, "usage: measure_memberlist cluster|broadcast|load|reliable|decode|seal|view|member|version [--name value]...")
 		os.Exit(2)
 	}
 	runs[os.Args[1]](parseOptions(os.Args[2:]))

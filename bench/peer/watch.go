@@ -109,6 +109,13 @@ func (e *ear) broadcast(data []byte) {
 	}
 }
 
+func (e *ear) setMetadata(text string, timeout time.Duration) error {
+	e.mutex.Lock()
+	e.metadata = []byte(text)
+	e.mutex.Unlock()
+	return e.list.UpdateNode(timeout)
+}
+
 func (e *ear) NodeMeta(int) []byte {
 	e.mutex.Lock()
 	defer e.mutex.Unlock()
