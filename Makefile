@@ -4,6 +4,7 @@ PREFIX ?= /usr/local
 T ?= 900
 N ?= 50
 SEED ?=
+RESUME ?=
 export JOBS
 chaos deb-check: export PYTHONPATH = $(CURDIR)/tests
 
@@ -67,10 +68,11 @@ demo-page: build  ## serve the status page of twelve agents with injected failur
 	@tools/deps.sh demo
 	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
 
-bench:  ## benchmark against memberlist and write docs/performance.md (50 minutes on 2 cores)
+bench:  ## write docs/performance.md (90 minutes on 2 cores; RESUME=1 continues a run)
 	@tools/deps.sh bench
 	@tools/build.sh bench
-	@python3 bench/run.py --json build/bench/run.json --write docs/performance.md
+	@python3 bench/run.py --json build/bench/run.json $(if $(RESUME),--resume) \
+	  --write docs/performance.md --readme README.md
 
 experiments:  ## simulate failures and write docs/experiments.md (45 minutes on 2 cores)
 	@tools/deps.sh plots

@@ -1,8 +1,7 @@
 #!/usr/bin/env python3
-"""Measures the idle CPU time and memory of gossipod agents and Serf agents in one cluster.
+"""Measures the idle CPU time and memory of an agent, gossipod's or Serf's.
 
-Runs three of each, with all features enabled, in private namespaces. Exits with 1 if a gossipod
-agent exceeds the budget.
+Runs a cluster of three, with all features enabled, in private namespaces. Prints one line of JSON.
 """
 
 import argparse
@@ -19,10 +18,9 @@ import threading
 import time
 from pathlib import Path
 
-AGENTS_PER_KIND = 3
-SETTLING_SECONDS = 20
-BUDGET_MIB = 12
-BUDGET_MS = 0.5
+from usage import backend_of, cpu_ms_per_second, resident_mib
+
+AGENTS = 3
 INSIDE = "GOSSIPOD_BENCH_INSIDE"
 # Sets up a network with multicast, and a private /dev for the syslog socket.
 PREPARE = """ip link set lo up; ip link add eth0 type veth peer name eth1
@@ -69,53 +67,33 @@ def start_agent(stack: contextlib.ExitStack, program: str, number: int, key: str
     return agent.pid
 
 
-def cpu_ms(pid: int) -> float:
-    threads = Path(f"/proc/{pid}/task").glob("*/schedstat")
-    return sum(int(thread.read_text().split()[0]) for thread in threads) / 1e6
-
-
-def resident_mib(pid: int) -> float:
-    return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("Rss:")[1].split()[0]) / 1024
-
-
-def median_and_range(values: list[float]) -> str:
-    return f"{statistics.median(values):.2f} ({min(values):.2f} to {max(values):.2f})"
-
-
-def measure(command: str, seconds: float) -> bool:
+def measure(command: str, warm_up: float, seconds: float) -> dict[str, float | str]:
     start_sinks()
     key = subprocess.check_output([command, "keygen"], text=True).strip()
     with contextlib.ExitStack() as stack:
-        programs = [command] * AGENTS_PER_KIND + ["serf"] * AGENTS_PER_KIND
-        pids = [start_agent(stack, program, number, key) for number, program in enumerate(programs)]
-        time.sleep(SETTLING_SECONDS)
-        before = {pid: cpu_ms(pid) for pid in pids}
-        time.sleep(seconds)
-        used = [(cpu_ms(pid) - before[pid]) / seconds for pid in pids]
+        pids = [start_agent(stack, command, number, key) for number in range(AGENTS)]
+        time.sleep(warm_up)
+        used = cpu_ms_per_second(pids, seconds)
         alive = subprocess.check_output([command, "members", "-status=alive"], text=True)
-        if len(alive.splitlines()) != len(pids):
-            sys.exit(f"not all members are alive:\n{alive}")
-        memory = [resident_mib(pid) for pid in pids]
-    print("| agent | resident, MiB | CPU, ms/s |\n| --- | --- | --- |")
-    gossipod, serf = slice(AGENTS_PER_KIND), slice(AGENTS_PER_KIND, None)
-    for name, kind in (("gossipod", gossipod), ("serf", serf)):
-        print(f"| `{name} agent` | {median_and_range(memory[kind])} | "
-              f"{median_and_range(used[kind])} |")
-    return max(memory[gossipod]) <= BUDGET_MIB and max(used[gossipod]) <= BUDGET_MS
+        if len(alive.splitlines()) != AGENTS:
+            return {"failed": "not all members are alive"}
+        return {**backend_of(pids[0], command), "idle_cpu_ms": statistics.mean(used),
+                "resident_mib": statistics.mean(map(resident_mib, pids))}
 
 
-def main() -> int:
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("command", type=os.path.abspath, help="build/release/bin/gossipod")
-    parser.add_argument("--seconds", type=float, default=60)
+    parser.add_argument("command", type=os.path.abspath, help="the path of gossipod or serf")
+    parser.add_argument("--warm-up", type=float, default=10, help="seconds before the measurement")
+    parser.add_argument("--seconds", type=float, default=20)
     args = parser.parse_args()
     if INSIDE not in os.environ:
         user = [] if os.geteuid() == 0 else ["--map-root-user"]
         os.execvpe("unshare", ["unshare", *user, "--net", "--pid", "--kill-child", "--mount-proc",
                                "sh", "-ec", PREPARE, "sh", sys.executable, *sys.argv],
                    {**os.environ, INSIDE: "yes"})
-    return 0 if measure(args.command, args.seconds) else 1
+    print(json.dumps(measure(args.command, args.warm_up, args.seconds)))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

@@ -18,7 +18,8 @@ import time
 from collections import deque
 from pathlib import Path
 
-from agent import cpu_ms
+from compare.figures import percentile
+from usage import backend_of, cpu_ms, peak_mib
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "tests"))
 from support.agents import Agent
@@ -140,18 +141,13 @@ class Load:
                    "missed": len(receivers) * others - sum(receivers),
                    "duplicates": self.duplicates}
         if any(receivers):
-            ordered = sorted(self.latencies)
             figures |= {"delivered_percent": 100 * sum(receivers) / (len(receivers) * others),
-                        "latency_ms_p50": 1000 * ordered[(len(ordered) - 1) // 2],
-                        "latency_ms_p99": 1000 * ordered[(len(ordered) - 1) * 99 // 100]}
+                        "latency_ms_p50": 1000 * percentile(self.latencies, 50),
+                        "latency_ms_p99": 1000 * percentile(self.latencies, 99)}
         return figures
 
 
-def peak_mib(pid: int) -> float:
-    return int(Path(f"/proc/{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
-
-
-def measure(args: argparse.Namespace) -> dict[str, float]:
+def measure(args: argparse.Namespace) -> dict[str, float | str]:
     with contextlib.ExitStack() as stack:
         # The agents must end even if this program is killed.
         agents = [stack.enter_context(Agent(f"node-{number}", "-log-level=err",
@@ -168,7 +164,8 @@ def measure(args: argparse.Namespace) -> dict[str, float]:
         pids = [agent.process.pid for agent in agents]
         cpu, own_cpu = sum(map(cpu_ms, pids)), time.process_time()
         load.run(args.seconds, args.drain)
-        return {"cpu_cores": (sum(map(cpu_ms, pids)) - cpu) / 1000 / args.seconds,
+        return {**backend_of(pids[0], args.command),
+                "cpu_cores": (sum(map(cpu_ms, pids)) - cpu) / 1000 / args.seconds,
                 "client_cores": (time.process_time() - own_cpu) / args.seconds,
                 "peak_mib": sum(map(peak_mib, pids)), **load.figures(args.seconds)}
 

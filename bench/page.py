@@ -1,18 +1,24 @@
 #!/usr/bin/python3
-"""Measures the status page's response times in Chromium, and its CPU cost to the agent."""
+"""Measures the status page's response times in Chromium, and the browser's CPU time.
+
+A fake server provides the members and the events. Prints one line of JSON.
+"""
 
 import argparse
 import contextlib
-import importlib
+import importlib.util
+import json
 import os
+import shutil
 import statistics
 import sys
 import time
 from pathlib import Path
 from typing import Any
 
+from usage import cpu_ms
+
 TESTS = Path(__file__).resolve().parent.parent / "tests"
-GOALS = {5: "300 ms", 200: "500 ms", 5000: "1000 ms, 100 ms, 5%"}
 EVENTS_PER_SECOND = 20
 
 # Both times end after the frame that shows the result.
@@ -34,11 +40,11 @@ def cpu_seconds(program: str) -> float:
     for process in Path("/proc").glob("[0-9]*"):
         with contextlib.suppress(OSError):
             if (process / "comm").read_text().strip() == program:
-                total += time.clock_gettime(~int(process.name) << 3 | 2)  # clock_getcpuclockid
+                total += cpu_ms(int(process.name)) / 1000
     return total
 
 
-def measure_page(page: Any, server: Any, seconds: int) -> None:
+def measure_page(page: Any, server: Any, seconds: int) -> dict[str, float]:
     size = len(server.members)
     loads, presses = [], []
     for _ in range(5):
@@ -55,22 +61,19 @@ def measure_page(page: Any, server: Any, seconds: int) -> None:
         server.emit("alive" if number % 2 else "suspect", f"web-{number // 2 * 37 % size + 1}")
         time.sleep(max(0, start + (number + 1) / EVENTS_PER_SECOND - time.monotonic()))
     share = (cpu_seconds("chromium") - before) / seconds
-    print(f"{size:5} members: first rows {statistics.median(loads):.0f} ms, key press "
-          f"{statistics.median(presses):.0f} ms (slowest {max(presses):.0f}), {share:.1%} of a "
-          f"core at {EVENTS_PER_SECOND} events/s; goals: {GOALS[size]}", flush=True)
-
-
-def measure_agent(label: str, program: str, seconds: int) -> None:
-    before = cpu_seconds(program)
-    time.sleep(seconds)
-    print(f"idle agent {label}: {(cpu_seconds(program) - before) * 1000 / seconds:.2f} ms/s")
+    return {"first_rows_ms": statistics.median(loads), "key_press_ms": statistics.median(presses),
+            "browser_cores": share}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("command", type=Path, help="path of the gossipod command")
-    parser.add_argument("--seconds", type=int, default=20, help="length of each CPU measurement")
+    parser.add_argument("--members", type=int, default=5000)
+    parser.add_argument("--seconds", type=int, default=10, help="length of the CPU measurement")
     options = parser.parse_args()
+    if not (shutil.which("chromedriver") and importlib.util.find_spec("selenium")):
+        print(json.dumps({"absent": "needs Chromium and Selenium"}))
+        return
     os.environ["GOSSIPOD_COMMAND"] = str(options.command)  # read when the harness is imported
     sys.path += [str(TESTS), str(TESTS / "integration/ui")]
     sandbox, browser, page_fixture, stand_in = map(
@@ -78,13 +81,10 @@ def main() -> None:
     sandbox.enter()
     with (page_fixture.PageAgent("bench") as agent,
           contextlib.closing(browser.Browser(log_requests=False)) as page):
-        measure_agent("without a page", options.command.name, options.seconds)
         page.open(agent.url)
-        measure_agent("with a page open", options.command.name, options.seconds)
         page.devtools("Page.addScriptToEvaluateOnNewDocument", {"source": STOPWATCH})
-        for size in GOALS:
-            with stand_in.StandIn(agent.http, size) as server:
-                measure_page(page, server, options.seconds)
+        with stand_in.StandIn(agent.http, options.members) as server:
+            print(json.dumps(measure_page(page, server, options.seconds)))
 
 
 if __name__ == "__main__":

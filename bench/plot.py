@@ -7,9 +7,10 @@ DATA is a JSON list of plots. Each point is [members, median, minimum, maximum]:
         {"title": "Process crash", "series": [
             {"label": "gossipod", "points": [[10, 0.3, 0.3, 0.4]]}]}]}]
 
-The first series of a panel is the baseline. On first use, the script installs
-bench/requirements.txt into build/plots/venv. Debian 12's python3-matplotlib is not an option: it
-depends on Boost 1.74, which conflicts with the Boost that tools/deps.sh installs.
+The first series of a panel is the baseline, and a panel's optional "x" names its horizontal axis.
+On first use, the script installs bench/requirements.txt into build/plots/venv. Debian 12's
+python3-matplotlib is not an option: it depends on Boost 1.74, which conflicts with the Boost that
+tools/deps.sh installs.
 """
 
 import argparse
@@ -65,7 +66,7 @@ def draw_panel(axes: Any, panel: dict[str, Any]) -> None:
         axes.errorbar(members, medians, errors, label=series["label"], color=color, marker=marker,
                       linestyle=line, markersize=4, linewidth=1.4, elinewidth=0.8, capsize=2)
         sizes.update(members)
-    axes.set(title=panel["title"], xlabel="Members", xscale="log", yscale="log")
+    axes.set(title=panel["title"], xlabel=panel.get("x", "Members"), xscale="log", yscale="log")
     axes.set_xticks(sorted(sizes), [f"{size:,}" for size in sorted(sizes)])
     axes.grid(axis="y", color="#e0e0e0")
 
@@ -77,9 +78,9 @@ def figure_of(plot: dict[str, Any]) -> Any:
         draw_panel(axes, panel)
     low, high = panels[0].get_ylim()
     steps = (1, 3) if high / low < 1000 else (1,)
-    ticks = [step * 10.0**power for power in range(-3, 7) for step in steps]
+    ticks = [step * 10.0**power for power in range(-3, 9) for step in steps]
     ticks = [tick for tick in ticks if low / 3 < tick < high * 3]
-    panels[0].set_yticks(ticks, [f"{tick:,g}" for tick in ticks])
+    panels[0].set_yticks(ticks, [f"{tick:,.9g}" for tick in ticks])
     panels[0].set_ylabel(plot["axis"])
     for axes in panels:
         axes.minorticks_off()

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Measures how fast a change of health reaches every agent's DNS, and what checks cost.
+"""Measures how fast a change reaches every agent, and what health checks cost.
 
-Takes about four minutes on loopback. Exits with 1 if a goal is missed.
+Prints one line of JSON. `tags` takes the command of gossipod or Serf; the others need gossipod.
 """
 
 import argparse
@@ -21,19 +21,19 @@ import time
 from collections.abc import Callable
 from pathlib import Path
 
-from agent import AGENTS_PER_KIND, cpu_ms, median_and_range, resident_mib
+from compare.figures import Result, percentile
+from usage import backend_of, cpu_ms_per_second, resident_mib
 
 sys.path.append(str(Path(__file__).resolve().parent.parent / "tests"))
-from support.agents import SERF, Agent, free_address
+from support.agents import Agent, free_address
 from support.dns_wire import query
 from support.rpc_wire import Connection
 from support.waiting import wait_until
 
 POLL_SECONDS = 0.002
 PAUSE_SECONDS = 0.5  # between two changes
-PATIENCE_SECONDS = 30
-GOALS_MS = {"check": 50, "crash": 500}
-CHECK_BUDGET_MS, CHECK_BUDGET_MIB = 0.5, 1.0
+PATIENCE_SECONDS = 180  # long enough for a push-pull to repair a missed change
+AGENTS_PER_KIND = 3
 
 
 class Backend(http.server.ThreadingHTTPServer):
@@ -86,12 +86,18 @@ def delays_until(links: list[socket.socket], service: str, listed: bool,
     return delays
 
 
+def pid_of(agent: Agent) -> int:
+    assert agent.process
+    return int(agent.process.pid)
+
+
 def start_fleet(stack: contextlib.ExitStack, count: int,
                 start: Callable[[int], Agent]) -> list[Agent]:
     agents = [stack.enter_context(start(number)) for number in range(count)]
-    for agent in agents[1:]:
+    for agent in 2 * agents[1:]:  # the second join fetches the complete member list
         agent.ask("join", agents[0].address)
-    wait_until(lambda: all(len(agent.members()) == count for agent in agents), "the fleet")
+    wait_until(lambda: all(len(agent.members()) == count for agent in agents), "the fleet",
+               PATIENCE_SECONDS)
     time.sleep(5)  # until the gossip about the joins has ended
     return agents
 
@@ -111,7 +117,11 @@ def crash_delays(program: str, seed: str, links: list[socket.socket], number: in
         return delays_until(links, name, False, killed)
 
 
-def our_delays(program: str, count: int, rounds: int) -> dict[str, list[float]]:
+def latencies(name: str, delays: list[float]) -> Result:
+    return {f"{name}_ms_p50": percentile(delays, 50), f"{name}_ms_p99": percentile(delays, 99)}
+
+
+def dns_delays(program: str, count: int, rounds: int) -> Result:
     delays: dict[str, list[float]] = {"check": [], "crash": []}
     with contextlib.ExitStack() as stack:
         backend = stack.enter_context(Backend())
@@ -131,32 +141,36 @@ def our_delays(program: str, count: int, rounds: int) -> dict[str, list[float]]:
             verdict = backend.change(f"/{number}", 200 if listed else 503)
             delays["check"] += delays_until(links, f"s{number}", listed, verdict)
             time.sleep(PAUSE_SECONDS)
-        for number in range(rounds // 4):
+        for number in range(max(rounds // 4, 1)):
             delays["crash"] += crash_delays(program, agents[0].address, links, number)
-    return delays
+        return {**backend_of(pid_of(agents[0]), program), **latencies("check", delays["check"]),
+                **latencies("crash", delays["crash"])}
 
 
-def serf_delays(count: int, rounds: int) -> list[float]:
-    """Serf has no checks or DNS. Measures from a tag change until each agent's list shows it."""
+def tag_delays(program: str, count: int, rounds: int) -> Result:
+    """Measures from a tag change until each agent's member list shows it."""
     delays = []
     with contextlib.ExitStack() as stack:
-        agents = start_fleet(stack, count, lambda number: Agent(f"n{number}", program=SERF))
+        agents = start_fleet(stack, count, lambda number: Agent(f"n{number}", program=program))
         clients = [stack.enter_context(Connection(agent)) for agent in agents]
         for turn in range(rounds):
             with Connection(agents[turn % count]) as setter:
                 since, pending = time.monotonic(), list(clients)
                 setter.send("tags", Tags={"turn": str(turn)})
                 while pending:
+                    if time.monotonic() > since + PATIENCE_SECONDS:
+                        raise TimeoutError(f"{len(pending)} agents missed a tag change")
                     time.sleep(POLL_SECONDS)
                     for client in list(pending):
                         if client.call("members-filtered", Tags={"turn": str(turn)})["Members"]:
                             delays.append((time.monotonic() - since) * 1000)
                             pending.remove(client)
             time.sleep(PAUSE_SECONDS)
-    return delays
+        return {**backend_of(pid_of(agents[0]), program), **latencies("tag", delays)}
 
 
-def check_cost(program: str, seconds: float) -> bool:
+def check_cost(program: str, seconds: float) -> Result:
+    """Compares agents that have ten TCP checks with agents that have none."""
     with contextlib.ExitStack() as stack:
         listener = stack.enter_context(socket.create_server(("127.0.0.1", 0), backlog=4096))
         check = {"tcp": f"127.0.0.1:{listener.getsockname()[1]}", "interval": "10s"}
@@ -166,41 +180,30 @@ def check_cost(program: str, seconds: float) -> bool:
         listed = json.loads(agents[0].ask("services", "-format=json").stdout)["services"]
         if len(listed) != len(services) * AGENTS_PER_KIND:
             raise RuntimeError("the checks do not pass")
-        time.sleep(10)
-        pids = [agent.process.pid for agent in agents if agent.process]
-        before = [cpu_ms(pid) for pid in pids]
-        time.sleep(seconds)
-        cpu = [(cpu_ms(pid) - start) / seconds for pid, start in zip(pids, before, strict=True)]
+        pids = [pid_of(agent) for agent in agents]
+        cpu = cpu_ms_per_second(pids, seconds)
         memory = [resident_mib(pid) for pid in pids]
-    for title, first in (("no checks", 0), ("ten TCP checks at 10 s", 1)):
-        print(f"{title}: {median_and_range(cpu[first::2])} ms/s,",
-              f"{median_and_range(memory[first::2])} MiB")
-    return all(statistics.median(values[1::2]) - statistics.median(values[::2]) <= budget
-               for values, budget in ((cpu, CHECK_BUDGET_MS), (memory, CHECK_BUDGET_MIB)))
+        return {**backend_of(pids[0], program),
+                **{name: statistics.median(values[1::2]) - statistics.median(values[::2])
+                   for name, values in (("added_cpu_ms", cpu), ("added_mib", memory))}}
 
 
-def report(title: str, delays: list[float]) -> float:
-    p99 = statistics.quantiles(delays, n=100)[98]
-    print(f"{title}: median {statistics.median(delays):.1f} ms, 99 % {p99:.1f} ms,",
-          f"maximum {max(delays):.1f} ms, {len(delays)} samples", flush=True)
-    return p99
-
-
-def main() -> int:
+def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", help="the gossipod command of a release build")
-    parser.add_argument("--agents", type=int, default=50)
-    parser.add_argument("--rounds", type=int, default=60, help="changes of health")
-    parser.add_argument("--seconds", type=float, default=60, help="of the cost measurement")
-    options = parser.parse_args()
-    program = os.path.abspath(options.program)
-    ours = our_delays(program, options.agents, options.rounds)
-    p99 = {name: report(f"{name} to DNS", delays) for name, delays in ours.items()}
-    serf = report("Serf, tag to member list", serf_delays(options.agents, options.rounds // 4))
-    print(f"Serf / gossipod at 99 %: {serf / p99['check']:.1f}")
-    cheap = check_cost(program, options.seconds)
-    return 0 if cheap and all(p99[name] <= goal for name, goal in GOALS_MS.items()) else 1
+    parser.add_argument("program", type=os.path.abspath, help="the path of gossipod or serf")
+    parser.add_argument("what", choices=("tags", "dns", "checks"))
+    parser.add_argument("--nodes", type=int, default=50, help="agents for tags and dns")
+    parser.add_argument("--changes", type=int, default=20, help="of tags or health")
+    parser.add_argument("--seconds", type=float, default=30, help="for checks")
+    args = parser.parse_args()
+    if args.nodes < 2 or min(args.changes, args.seconds) <= 0:
+        parser.error("needs 2 nodes, and a positive number of changes and seconds")
+    if args.what == "checks":
+        print(json.dumps(check_cost(args.program, args.seconds)))
+    else:
+        measure = tag_delays if args.what == "tags" else dns_delays
+        print(json.dumps(measure(args.program, args.nodes, args.changes)))
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    main()

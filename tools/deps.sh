@@ -85,7 +85,7 @@ bench libbenchmark-dev    -            benchmark      Google Benchmark
 bench openssl             openssl      -              "openssl speed", for comparison
 bench golang-go           go           -              builds bench/peer
 bench cargo-web|cargo     cargo        -              builds bench/chitchat
-bench strace              strace       -              counts system calls
+bench libzmq3-dev         -            -              ZeroMQ, for comparison
 bench serf                serf         -              a real Serf agent
 bench nftables            nft          -              packet loss
 bench iproute2            ip           -              the network namespace for packet loss

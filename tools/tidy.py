@@ -138,7 +138,6 @@ FORBIDDEN_WORDS_IN_PURE = [
 
 # Files that a script builds instead of CMake.
 BUILT_BY_SCRIPTS = (
-    "bench/baseline/CMakeLists.txt",
     "tests/distribution/builds/without_exceptions.cc",
     "tests/distribution/builds/without_io_uring.cc",
     "tests/distribution/install/consumer/snippet.cc",

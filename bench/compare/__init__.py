@@ -1,3 +1,1 @@
-"""The parts of bench/run.py: jobs and rows (what is measured), runner (how), figures (medians,
-ratios), table (how it looks), about (where it was measured), syscalls and micro (what needs other
-tools)."""
+"""The parts of bench/run.py and bench/regress.py. bench/README.md lists them."""

@@ -1,6 +1,5 @@
 """Where it was measured, and what: machine, kernel, versions, compiler, commit."""
 
-import json
 import os
 import platform
 import re
@@ -61,21 +60,14 @@ def libraries(build):
     return ", ".join(f"{name} {version or 'unknown'}" for name, version in (
         ("liburing", first_line("pkg-config", "--modversion", "liburing")),
         ("OpenSSL", version_of(build, "openssl/opensslv.h", "OPENSSL_VERSION_STR")),
-        ("Asio", asio)))
+        ("Asio", asio),
+        ("ZeroMQ", first_line("pkg-config", "--modversion", "libzmq"))))
 
 
 def commit():
     name = first_line("git", "describe", "--always", "--tags", "--abbrev=12")
     changed = first_line("git", "status", "--porcelain", "--untracked-files=no")
     return name + (" and changes" if changed not in ("", "unknown") else "")
-
-
-def theirs(program):
-    """{"memberlist": ..., "go": ...} of the program that was built."""
-    try:
-        return json.loads(first_line(str(program), "version"))
-    except ValueError:
-        return {}
 
 
 def newest():
@@ -90,19 +82,11 @@ def newest():
     return done.stdout.strip()
 
 
-def memberlist(program):
-    versions = theirs(program)
-    built = f"{versions['memberlist']}, built with {versions['go']}" if versions else "not built"
-    return f"{built}; latest release: {newest() or 'unknown'}"
-
-
-def about(build, program):
+def about(build):
     return {
         "machine": f"{processor()}, {os.cpu_count()} CPUs, {memory()}",
         "kernel": f"{platform.system()} {platform.release()}",
         "compiler": compiler(build),
         "commit": commit(),
         "libraries": libraries(build),
-        "memberlist": memberlist(program),
-        "serf": first_line("serf", "version"),
     }

@@ -1,24 +1,26 @@
-"""Medians, spreads and ratios: plain functions on lists of figures."""
+"""Medians, ranges and ratios of the results of several runs."""
+
+from collections.abc import Iterable, Sequence
+from statistics import median
+from typing import Any
+
+# What one run printed. "failed" or "absent" holds the reason for missing figures.
+Result = dict[str, Any]
+Results = dict[str, dict[str, list[Result]]]  # by job and column
+REASON_LENGTH_MAX = 40  # in a cell; the log and the saved results have the whole text
 
 
-def median(values):
-    """The middle one; of an even number, the mean of the middle two."""
+def percentile(values: Iterable[float], percent: int) -> float:
+    """Rounds the rank down, as the measuring programs do."""
     ordered = sorted(values)
-    middle = len(ordered) // 2
-    if len(ordered) % 2:
-        return ordered[middle]
-    return (ordered[middle - 1] + ordered[middle]) / 2
+    return ordered[(len(ordered) - 1) * percent // 100]
 
 
-def number(value):
-    """Three digits that count, and no exponent."""
-    if value is None:
-        return ""
+def number(value: float) -> str:
+    """At least three significant digits."""
     size = abs(value)
-    if size >= 1000:
-        return f"{value:,.0f}"
     if size >= 100:
-        return f"{value:.0f}"
+        return f"{value:,.0f}"
     if size >= 10:
         return f"{value:.1f}"
     if size >= 1:
@@ -28,54 +30,43 @@ def number(value):
     return f"{value:.2g}"
 
 
-class Cell:
-    """One figure of one column: its median and spread, or why there is none."""
+def with_range(values: Sequence[float]) -> str:
+    middle, low, high = number(median(values)), number(min(values)), number(max(values))
+    return middle if low == high else f"{middle} ({low}–{high})"
 
-    def __init__(self, results, figure):
-        self.values = [result[figure] for result in results if figure in result]
+
+class Cell:
+    """One figure of one column: its median and range, or why there is none."""
+
+    def __init__(self, results: Sequence[Result], figure: str) -> None:
+        self.values: list[float] = [result[figure] for result in results if figure in result]
+        self.failed = len(results) - len(self.values) if self.values else 0
+        self.broken = False  # every run failed before it had the figure
         self.reason = ""
         # If a run succeeded without the figure, the program does not report it at all.
-        unreported = any("absent" not in result and "failed" not in result for result in results)
-        if not self.values and not unreported:
-            reasons = [result.get("absent") or result.get("failed") for result in results]
-            self.reason = next((reason for reason in reasons if reason), "")
-            if len(self.reason) > 40 and not any("absent" in result for result in results):
-                self.reason = "failed"  # the notes below the tables have the whole text
-        # Nothing but failures, or a failure here and there.
-        self.broken = not self.values and any("failed" in result for result in results)
-        self.failed = sum(1 for result in results if figure not in result) if self.values else 0
+        if self.values or not results or not all(
+                "absent" in result or "failed" in result for result in results):
+            return
+        self.broken = "absent" not in results[0]
+        self.reason = " ".join(results[0]["failed" if self.broken else "absent"].split())
+        if len(self.reason) > REASON_LENGTH_MAX:
+            self.reason = "failed" if self.broken else "unavailable"
 
     @property
-    def median(self):
+    def median(self) -> float | None:
         return median(self.values) if self.values else None
 
-    def text(self):
-        if not self.values:
-            return self.reason or "-"
-        text = number(self.median)
-        low, high = number(min(self.values)), number(max(self.values))
-        if len(self.values) > 1 and low != high:
-            text += f" ({low} .. {high})"
-        if self.failed:
-            text += f", {self.failed} of {self.failed + len(self.values)} runs failed"
-        return text
+    def failures(self) -> str:
+        runs = self.failed + len(self.values)
+        return f", {self.failed} of {runs} runs failed" if self.failed else ""
+
+    def text(self) -> str:
+        return with_range(self.values) + self.failures() if self.values else self.reason or "-"
 
 
-def advantage(theirs, ours, more):
-    """How many times better our figure is than theirs, above 1; below 1 we are behind.
-
-    None if either is missing; if ours is 0 (or both are) there is no ratio either.
-    """
+def advantage(theirs: float | None, ours: float | None, more: bool) -> float | None:
+    """How many times better our figure is. None if one is missing, or the divisor is zero."""
     if theirs is None or ours is None:
         return None
-    best, other = (theirs, ours) if more else (ours, theirs)
-    if best <= 0 or other < 0:
-        return None
-    return other / best
-
-
-def advantage_text(theirs, ours, more):
-    value = advantage(theirs, ours, more)
-    if value is None:
-        return ""
-    return f"{value:.2f}" if value < 10 else f"{value:.0f}"
+    divisor, dividend = (theirs, ours) if more else (ours, theirs)
+    return dividend / divisor if divisor > 0 and dividend >= 0 else None

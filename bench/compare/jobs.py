@@ -1,120 +1,158 @@
-"""What is run: jobs, each a process that prints figures, of which compare/rows.py makes rows.
+"""What is run. A job has one command per column, and each command prints one line of JSON.
 
-A job's words are the same for all columns, but for what only memberlist's program must be told.
-"counted" jobs are about numbers of packets, bytes and calls, or about seconds that timers make, so
-that the columns run side by side. In the others the columns take turns, except those in `sharing`.
+compare/programs.py resolves the names in braces. compare/rows.py selects the figures to show.
 """
 
+from collections.abc import Iterable
 from dataclasses import dataclass
 
-THEIRS, ASIO, URING = "memberlist", "asio", "io_uring"
-COLUMNS = (THEIRS, ASIO, URING)
-BASELINE = "cd4e93b"  # a commit, and the column that some jobs have for it
+MEMBERLIST, SERF, ZEROMQ = "memberlist", "Serf", "ZeroMQ"
+CHITCHAT = {"chitchat, 1 s": 1, "chitchat, 100 ms": 0.1}  # with its gossip interval
+RIVALS = (MEMBERLIST, SERF, ZEROMQ, *CHITCHAT)
+ASIO, URING = "asio", "io_uring"
+BACKENDS = (ASIO, URING)
+AUTOMATIC = "automatic"  # gossipod selects the backend, and the run reports it
+OURS = (*BACKENDS, AUTOMATIC)
+BARE = "no protocol"
+COLUMNS = (*RIVALS, *OURS, BARE)
+
+RUNS = 3
+# For each wait within a run. A push-pull repairs a missed update among 200 members within 150 s.
+PATIENCE = "--patience 180"
+
+Commands = dict[str, str]  # by column, or by VARIANT/COLUMN
 
 
 @dataclass(frozen=True)
 class Job:
     key: str
-    words: str               # of measure and measure_memberlist
-    quick: str = ""          # the same, small; "": as it is
-    theirs: str = ""         # more words, for measure_memberlist only
-    baseline: str = ""       # words for the baseline commit that override those of the job
-    counted: bool = False
-    together: int = 1        # counted: so many runs at the same time
-    timeout: float = 90      # seconds for one run
-    runs: int = 0            # 0: as many as asked for
-    columns: tuple = COLUMNS
-    absent: str = ""         # why the other columns are empty
-    kind: str = "plain"      # "crowd": with a crowd beside it; "syscalls": under strace;
-                             # "agents": bench/events.py, with Serf in memberlist's column
-    sharing: tuple = ()      # columns that mostly wait for timers, and so run side by side
-    loss_percent: int = 0    # of all datagrams, dropped in a private network namespace
-    # If set, memberlist is known to saturate the CPUs: it runs once, alone, with this timeout.
-    theirs_timeout: float = 0
+    commands: Commands
+    seconds: int  # the typical time for one run of every command, on 2 cores
+    quick: str = ""  # options that replace those of the commands in a smoke test
+    runs: int = RUNS
+    crowd: bool = False  # needs the load generator of bench/ours/crowd.h
+    loss_percent: int = 0  # of all datagrams, dropped in a private network namespace
+
+    def words(self, column: str, quick: bool) -> list[str]:
+        words = self.commands[column].split()
+        options = self.quick.split() if quick else []
+        for name, value in zip(options[::2], options[1::2], strict=True):
+            if name in words:
+                words[words.index(name) + 1] = value
+        return words
 
 
-def side_by_side(job: Job) -> list[str]:
-    """The columns of a job that run at the same time."""
-    return [column for column in (job.columns if job.counted else job.sharing)
-            if not (column == THEIRS and job.theirs_timeout)]
+def base_column(column: str) -> str:
+    return column.rpartition("/")[2]
 
 
-WITH_BASELINE = (*COLUMNS, BASELINE)
-# For an update that misses a member, which without anti-entropy never arrives.
-SHORT_WAIT = "--patience 10"
+def backends(command: str, variant: str = "") -> Commands:
+    prefix = f"{variant}/" if variant else ""
+    return {prefix + backend: f"{command} --body {backend}" for backend in BACKENDS}
 
 
-def sustained(key: str, words: str, quick: str, loss_percent: int = 0) -> Job:
-    return Job(key, f"broadcast {words} --seconds 60 --kill 1 --patience 20",
-               f"broadcast {quick} --seconds 1 --drain 1 --kill 1 --patience 20", runs=1,
-               timeout=150, columns=WITH_BASELINE, sharing=(THEIRS, BASELINE),
-               loss_percent=loss_percent)
+def alone(words: str) -> Commands:
+    return backends(f"{{measure}} {words} {PATIENCE}")
 
+
+def versus_memberlist(words: str, script: str = "") -> Commands:
+    return {MEMBERLIST: f"{script} {{memberlist}} {words} {PATIENCE}".strip(),
+            **backends(f"{script} {{measure}} {words} {PATIENCE}".strip())}
+
+
+def codec(words: str) -> Commands:
+    """These runs use no backend."""
+    return {MEMBERLIST: f"{{memberlist}} {words}", AUTOMATIC: f"{{measure}} {words}"}
+
+
+def agent(script: str, words: str, program: str = "{agent}") -> str:
+    return f"{{bench}}/{script} {program} {words}"
+
+
+def versus_serf(script: str, words: str) -> Commands:
+    return {SERF: agent(script, words, "{serf}"), AUTOMATIC: agent(script, words)}
+
+
+def fanout(receivers: int, size: int, seconds: int, runs: int = RUNS, **variants: str) -> Job:
+    words = f"--receivers {receivers} --bytes {size} --seconds 3"
+    commands = {ZEROMQ: f"{{fanout}} zeromq {words}", **backends(f"{{fanout}} broadcast {words}")}
+    for variant, what in variants.items():
+        commands |= backends(f"{{fanout}} {what} {words}", variant)
+    return Job(f"fanout_{receivers}_{size}", commands, seconds, "--seconds 0.2", runs)
+
+
+def sustained(key: str, words: str, seconds: int, loss_percent: int = 0) -> Job:
+    return Job(key, versus_memberlist(f"broadcast {words} --seconds 20 --drain 3 --kill 1"),
+               seconds, "--nodes 4 --rate 200 --seconds 1 --drain 1", loss_percent=loss_percent)
+
+
+def cluster(nodes: int, phases: str, seconds: int) -> Job:
+    words = f"cluster --nodes {nodes} --apart {1 / nodes:.3f} --rejoin 1 {phases}"
+    return Job(f"cluster_{nodes}", versus_memberlist(words), seconds,
+               "--nodes 6 --idle 1 --changes 2 --broadcasts 2 --joins 1 --kill 1")
+
+
+def state(nodes: int, seconds: int, runs: int, rivals: Iterable[str] = ()) -> Job:
+    words = f"--nodes {nodes} --state-keys 100 --idle 5 --changes 15 --seconds 5 --joins 1"
+    return Job(f"state_{nodes}",
+               {**{rival: f"{{chitchat}} --interval {CHITCHAT[rival]} {words} {PATIENCE}"
+                   for rival in rivals}, **alone(f"state {words} --kill 1")},
+               seconds, "--nodes 5 --state-keys 10 --idle 1 --changes 2 --seconds 1", runs)
+
+
+SMALL = "--nodes 40 --at-once 20 --idle 1"
+# A window of 10 s cannot average over push-pulls that are 300 s apart, so they are timed apart.
+VIEW = "--members 10000 --idle 10 --exchanges 10 --push-pull 3600"
 
 JOBS = [
-    Job("dense", "cluster --nodes 200 --idle 5", "cluster --nodes 20 --idle 1", runs=3,
-        theirs_timeout=25),
-    Job("grow", "cluster --nodes 300 --patience 30", "cluster --nodes 30", timeout=60, runs=3,
-        theirs_timeout=15),
-    Job("burst", "cluster --nodes 500 --at-once 500 --patience 25",
-        "cluster --nodes 50 --at-once 50", theirs=SHORT_WAIT, timeout=60, runs=3,
-        theirs_timeout=30),
-    Job("storm", "cluster --nodes 1370 --loops 2 --at-once 100 --kill 1",
-        "cluster --nodes 100 --at-once 50 --kill 1 --loops 2", timeout=150, runs=1,
-        columns=(ASIO, URING, BASELINE), absent="not measured"),
-    Job("thousands", "cluster --nodes 5000 --loops 2 --at-once 100 --idle 5 --kill 1 "
-        "--patience 150", "cluster --nodes 100 --at-once 50 --idle 1 --kill 1 --loops 2",
-        baseline="--idle 0 --kill 0", timeout=400, runs=1, columns=(ASIO, URING, BASELINE),
-        absent="not measured"),
-    Job("pair", "pair --nodes 10000 --loops 1 --at-once 100 --patience 300",
-        "pair --nodes 100 --at-once 50 --loops 1", timeout=450, runs=1, columns=(ASIO, URING),
-        absent="not measured"),
-    sustained("sustained", "--nodes 10 --rate 2000", "--nodes 4 --rate 200"),
-    sustained("raised", f"--nodes 10 --rate 20000 --bandwidth {256 << 20}",
-              f"--nodes 4 --rate 200 --bandwidth {256 << 20}"),
-    sustained("lossy", "--nodes 50 --rate 1000", "--nodes 4 --rate 200", loss_percent=5),
-    Job("agents", "--nodes 10 --rate 1000 --bytes 400 --seconds 60",
-        "--nodes 3 --rate 100 --seconds 1 --drain 1", kind="agents", runs=1, timeout=150,
-        columns=(THEIRS, ASIO, BASELINE), sharing=(THEIRS, BASELINE),
-        absent="agents use Asio"),
-    Job("single", "cluster --nodes 137 --apart 0.007 --idle 1 --broadcasts 5",
-        "cluster --nodes 20 --idle 1 --broadcasts 2", theirs=SHORT_WAIT, runs=3,
-        columns=WITH_BASELINE, theirs_timeout=40),
-    Job("load", "load --nodes 50", "load --nodes 5", theirs=SHORT_WAIT, kind="crowd"),
-    Job("view", "view --members 10000 --idle 10 --exchanges 10",
-        "view --members 500 --idle 1 --exchanges 3 --every 300", kind="crowd", runs=3,
-        sharing=COLUMNS),
-    Job("datagrams", "bare --members 10000 --idle 10", "bare --members 300 --idle 2", kind="crowd",
-        columns=(ASIO,), absent="n/a", runs=3),
-    Job("events",
-        "cluster --nodes 50 --apart 0.02 --idle 8 --changes 10 --broadcasts 10 --joins 4 --kill 5",
-        "cluster --nodes 10 --apart 0.1 --idle 2 --changes 2 --broadcasts 2 --joins 1 --kill 2",
-        theirs="--patience 30", counted=True, together=5, timeout=180),
-    Job("news", "cluster --nodes 50 --apart 0.02 --idle 1 --changes 10 --broadcasts 10 --joins 4",
-        "cluster --nodes 10 --changes 2 --broadcasts 2 --joins 1", theirs=SHORT_WAIT,
-        runs=3, sharing=COLUMNS),
-    Job("spread", "cluster --nodes 200 --apart 0.005 --idle 1 --changes 4 --broadcasts 4",
-        "cluster --nodes 20 --changes 2 --broadcasts 2", theirs=SHORT_WAIT, runs=3,
-        sharing=(ASIO, URING), theirs_timeout=45),
-    Job("deaths", "cluster --nodes 200 --apart 0.005 --kill 2",
-        "cluster --nodes 20 --apart 0.05 --kill 1", counted=True, timeout=120, runs=3,
-        theirs_timeout=50),
-    # Further cluster sizes for the plots.
-    *(Job(f"spread_{nodes}", f"cluster --nodes {nodes} --apart {1 / nodes} --changes 5",
-          "cluster --nodes 10 --changes 2", theirs=SHORT_WAIT, runs=3, sharing=COLUMNS)
-      for nodes in (10, 100)),
-    *(Job(f"deaths_{nodes}", f"cluster --nodes {nodes} --apart {1 / nodes} --kill 2",
-          "cluster --nodes 10 --apart 0.05 --kill 1", theirs="--patience 30", counted=True,
-          together=3, timeout=120, runs=3) for nodes in (10, 100)),
-    Job("keyed", "cluster --nodes 50 --keys 1 --idle 5", "cluster --nodes 10 --keys 1 --idle 1",
-        theirs=SHORT_WAIT, counted=True, runs=3),
-    Job("syscalls", "cluster --nodes 50 --keys 1 --idle 0.1 --hold 1",
-        "cluster --nodes 10 --keys 1 --idle 0.1 --hold 1", theirs=SHORT_WAIT, counted=True,
-        kind="syscalls", together=3, runs=3),
-    Job("reliable", "reliable --messages 30", "reliable --messages 5"),
-    Job("bare", "reliable --messages 500 --compress 0", "reliable --messages 5 --compress 0",
-        columns=WITH_BASELINE),
-    Job("decode", "decode --packet {packet}", "decode --packet {packet} --seconds 0.1",
-        columns=(THEIRS, ASIO), absent="same as Asio"),
-    Job("seal", "seal", "seal --seconds 0.1", columns=(THEIRS, ASIO), absent="same as Asio"),
+    Job("processes", versus_memberlist("--nodes 50 --changes 10 --warm-up 30 --idle 60 --kill 2",
+                                       "{bench}/processes.py"),
+        345, "--nodes 5 --changes 2 --warm-up 0 --idle 1 --kill 1"),
+    fanout(1, 100, 22, runs=5, send="send"),
+    fanout(9, 100, 40, runs=5, keyed="broadcast --keys 1", c="c", serf="serf"),
+    fanout(49, 100, 18),
+    fanout(1, 1000, 13),
+    fanout(9, 1000, 14),
+    sustained("sustained", "--nodes 10 --rate 2000", 82),
+    sustained("raised", f"--nodes 10 --rate 20000 --bandwidth {256 << 20}", 83),
+    sustained("lossy", "--nodes 50 --rate 1000", 92, loss_percent=5),
+    cluster(10, "--changes 5 --kill 1", 20),
+    cluster(50, "--idle 5 --changes 5 --broadcasts 5 --joins 3 --kill 2", 130),
+    cluster(137, "--idle 5 --changes 4 --broadcasts 5 --kill 1", 110),
+    Job("burst", versus_memberlist("cluster --nodes 200 --at-once 200"), 40, SMALL),
+    Job("cluster_1000", alone("cluster --nodes 1000 --loops 2 --at-once 100 --kill 1"), 15, SMALL),
+    Job("cluster_5000", alone("cluster --nodes 5000 --loops 2 --at-once 100 --idle 5 --kill 1"),
+        170, SMALL, runs=1),
+    Job("pair", {URING: "{measure} pair --nodes 10000 --loops 1 --at-once 100 --patience 300 "
+                        f"--body {URING}"}, 180, SMALL, runs=1),
+    Job("pings", versus_memberlist("load --nodes 50"), 15, "--nodes 5", crowd=True),
+    Job("view", {**versus_memberlist(f"view {VIEW}"), BARE: f"{{measure}} bare {VIEW}"}, 110,
+        "--members 300 --idle 2 --exchanges 2", crowd=True),
+    Job("reliable", versus_memberlist("reliable --messages 100"), 5, "--messages 5"),
+    Job("uncompressed", versus_memberlist("reliable --messages 500 --compress 0"), 2,
+        "--messages 5"),
+    Job("decode", codec("decode --packet {packet} --seconds 1"), 2, "--seconds 0.1"),
+    Job("encrypt", codec("seal --seconds 1"), 4, "--seconds 0.1"),
+    state(50, 120, RUNS, CHITCHAT),
+    state(200, 90, runs=1),
+    Job("agent_idle", versus_serf("agent.py", "--warm-up 10 --seconds 20"), 61,
+        "--warm-up 3 --seconds 1"),
+    Job("agent_events", versus_serf("events.py", "--nodes 10 --rate 1000 --bytes 400 --seconds 20"),
+        50, "--nodes 3 --rate 100 --seconds 1"),
+    Job("agent_tags", versus_serf("services.py", "tags --nodes 50 --changes 10"), 55,
+        "--nodes 3 --changes 2"),
+    Job("agent_dns", {AUTOMATIC: agent("services.py", "dns --nodes 50 --changes 16")}, 35,
+        "--nodes 3 --changes 2"),
+    Job("agent_checks", {AUTOMATIC: agent("services.py", "checks --seconds 30")}, 36,
+        "--seconds 1", runs=1),
+    Job("agent_http", {AUTOMATIC: agent("service_discovery.py", "--members 5000 --seconds 30")}, 70,
+        "--members 50 --seconds 2", runs=1),
+    Job("agent_page", {AUTOMATIC: agent("page.py", "--members 5000 --seconds 10")}, 25,
+        "--members 50 --seconds 1", runs=1),
 ]
+BY_KEY = {job.key: job for job in JOBS}
+
+
+def minutes(jobs: Iterable[Job]) -> float:
+    """The typical duration of all runs, without builds and retries."""
+    return sum(job.seconds * job.runs for job in jobs) / 60

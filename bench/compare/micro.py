@@ -9,8 +9,7 @@ import os
 import re
 import subprocess
 import sys
-
-from compare.figures import median
+from statistics import median
 
 REPETITIONS = 3
 

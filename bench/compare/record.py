@@ -8,10 +8,12 @@ import json
 from pathlib import Path
 from typing import Any
 
-from compare.jobs import JOBS
+from compare.figures import Results
+from compare.jobs import JOBS, RUNS, Job
+from compare.rows import HEADLINE_JOBS
+from compare.runner import complete, is_absent
 
 Record = dict[str, Any]
-RUNS_MIN = 5
 
 
 def checksum(record: Record) -> str:
@@ -19,13 +21,13 @@ def checksum(record: Record) -> str:
     return hashlib.sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
 
 
-def create(about: dict[str, str], warning: str, results: dict[str, Any], *, runs: int,
-           quick: bool = False, reused: list[str] | None = None,
-           parts: dict[str, Any] | None = None) -> Record:
-    """`reused` names the jobs whose results were copied from an earlier run."""
-    record = {"about": about, "warning": warning, "runs": runs, "quick": quick,
-              "arguments": {job.key: job.words for job in JOBS if job.key in results},
-              "reused": reused or [], "results": results, "parts": parts or {}}
+def arguments(job: Job) -> dict[str, Any]:
+    return {"commands": job.commands, "loss_percent": job.loss_percent}
+
+
+def create(about: dict[str, str], warning: str, results: Results, quick: bool = False) -> Record:
+    record = {"about": about, "warning": warning, "quick": quick, "results": results,
+              "arguments": {job.key: arguments(job) for job in JOBS if job.key in results}}
     return {**record, "checksum": checksum(record)}
 
 
@@ -49,24 +51,34 @@ def read(path: Path) -> Record:
     return record
 
 
-def resumable(record: Record, about: dict[str, str], runs: int, quick: bool) -> dict[str, Any]:
+def resumable(record: Record, about: dict[str, str], quick: bool) -> Results:
     """The results of an interrupted run. Raises ValueError if it measured something else."""
     other = [key for key in ("machine", "kernel", "compiler", "commit")
              if record["about"].get(key) != about.get(key)]
     if other:
         raise ValueError(f"it has another {other[0]}")
-    if (record["runs"], record["quick"]) != (runs, quick) or record["reused"]:
+    if record["quick"] != quick:
         raise ValueError("it was measured with other options")
-    return {job.key: record["results"][job.key] for job in JOBS
-            if record["arguments"].get(job.key) == job.words}
+    # A program that was missing may have been installed since.
+    return {job.key: {column: runs for column, runs in record["results"][job.key].items()
+                      if not is_absent(runs)}
+            for job in JOBS if record["arguments"].get(job.key) == arguments(job)}
 
 
 def check_complete(record: Record) -> None:
     """Raises ValueError unless the record is one full run of the current jobs."""
-    if record["quick"] or record["runs"] < RUNS_MIN:
-        raise ValueError(f"it was measured with --quick or with fewer than {RUNS_MIN} runs")
-    if record["reused"]:
-        raise ValueError(f"these jobs come from an earlier run: {', '.join(record['reused'])}")
-    stale = [job.key for job in JOBS if record["arguments"].get(job.key) != job.words]
+    if record["quick"]:
+        raise ValueError("it was measured with --quick")
+    stale = [job.key for job in JOBS if record["arguments"].get(job.key) != arguments(job)]
     if stale:
         raise ValueError(f"these jobs are missing or had other arguments: {', '.join(stale)}")
+    for job in JOBS:
+        for column in job.commands:
+            runs = record["results"][job.key].get(column, [])
+            if is_absent(runs):
+                continue
+            if len(runs) < job.runs:
+                raise ValueError(f"{job.key}, {column} has fewer than {job.runs} runs")
+            if job.key in HEADLINE_JOBS and complete(runs) < RUNS:
+                raise ValueError(f"{job.key}, {column} has fewer than {RUNS} complete runs; "
+                                 "--resume tries again")

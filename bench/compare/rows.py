@@ -1,9 +1,9 @@
-"""What is shown: rows, each one figure of one job, in sections."""
+"""What is shown: tables whose rows are each one figure of one job."""
 
+import re
 from dataclasses import dataclass, replace
 
-from compare.goals import Goal
-from compare.jobs import JOBS
+from compare.jobs import BY_KEY, COLUMNS, JOBS, Job, base_column
 
 
 @dataclass(frozen=True)
@@ -11,177 +11,163 @@ class Row:
     job: str
     figure: str
     title: str
-    unit: str
     more: bool = False  # more is better
-    ratio: bool = True
-    goal: Goal | None = None
-    baseline: str = ""  # the job whose result for the baseline commit is shown
-    serf: bool = False  # Serf takes memberlist's place
+    variant: str = ""  # selects the job's commands VARIANT/COLUMN where it has them
+    worst: bool = False  # compared by the worst run, because one occurrence matters
 
     @property
-    def key(self):
-        return f"{self.job}/{self.figure}"
+    def key(self) -> str:
+        return "/".join(filter(None, (self.job, self.variant, self.figure)))
+
+    def sources(self) -> dict[str, str]:
+        """For each column that is measured, its key in the job's commands and results."""
+        commands = BY_KEY[self.job].commands
+        return {base_column(key): key for key in sorted(commands, key=len)
+                if key.rpartition("/")[0] in ("", self.variant)}
 
 
-LITTLE_MORE = Goal(above=0.05)  # what is sent, beside memberlist
-BODIES = Goal(beside=1.5)       # what a packet costs, Asio beside io_uring
+@dataclass(frozen=True)
+class Table:
+    key: str  # its placeholder in performance.md.in
+    title: str
+    rows: tuple[Row, ...]
+
+    def columns(self) -> list[str]:
+        return [column for column in COLUMNS if any(column in row.sources() for row in self.rows)]
 
 
-def compared(job, figure, title, unit, **more):
-    """A row with a column for the baseline commit."""
-    return Row(job, figure, title, unit, baseline=job, **more)
+def rate(job: str, title: str, variant: str = "") -> Row:
+    return Row(job, "messages_per_second", title, more=True, variant=variant)
 
 
-def delivery(job, rate):
-    """The rows of a sustained load of broadcasts or events."""
-    return [
-        compared(job, "complete_per_s", "Delivered to all members", "per second", more=True,
-                 goal=Goal(least=rate)),
-        compared(job, "accepted_per_s", "Accepted", "per second", more=True, ratio=False),
-        compared(job, "delivered_percent", "Deliveries made", "%", more=True, ratio=False),
-        compared(job, "missed", "Deliveries missed", "", ratio=False, goal=Goal(most=0)),
-        compared(job, "duplicates", "Duplicate deliveries", "", ratio=False, goal=Goal(most=0)),
-        compared(job, "latency_ms_p50", "Latency, median", "ms"),
-        compared(job, "latency_ms_p99", "Latency, p99", "ms"),
-        compared(job, "cpu_cores", "CPU, whole cluster", "cores", ratio=False),
-        compared(job, "peak_mib", "Peak memory, whole cluster", "MiB", ratio=False),
-    ]
+def delivery(job: str) -> tuple[Row, ...]:
+    return (Row(job, "complete_per_s", "Delivered to all (per second)", more=True),
+            Row(job, "delivered_percent", "Deliveries made (%)", more=True),
+            Row(job, "latency_ms_p99", "Latency, p99 (ms)"))
 
 
-def broadcasts(job, rate):
-    return [
-        *delivery(job, rate),
-        compared(job, "bytes_per_byte", "Bytes sent per payload byte delivered", "",
-                 goal=Goal(most=2)),
-        compared(job, "kill_all_s", "Crash under this load, detected by all", "s",
-                 goal=Goal(most=0.5)),
-        compared(job, "false_positives", "False positives", "", ratio=False, goal=Goal(most=0)),
-    ]
+def sustained(job: str, title: str, *more: Row) -> Table:
+    return Table(job, title, (*delivery(job), *more, Row(job, "kill_all_s", "Crash detection (s)"),
+                              Row(job, "false_positives", "False positives", worst=True)))
 
 
-SECTIONS = [
-    ("Failure detection", [
-        Row("deaths_10", "kill_all_s", "10 members: crash detected by all", "s"),
-        Row("events", "kill_first_s", "50 members: first detection", "s"),
-        Row("events", "kill_all_s", "50 members: crash detected by all", "s"),
-        Row("deaths_100", "kill_all_s", "100 members: crash detected by all", "s"),
-        Row("deaths", "kill_first_s", "200 members: first detection", "s"),
-        Row("deaths", "kill_all_s", "200 members: crash detected by all", "s"),
-        Row("storm", "kill_all_s", "1,370 members: crash detected by all", "s"),
-        Row("thousands", "kill_first_s", "5,000 members: first detection", "s"),
-        Row("thousands", "kill_all_s", "5,000 members: crash detected by all", "s"),
-        Row("thousands", "kill_over_s", "5,000 members: detection time minus SWIM's bound", "s",
-            ratio=False, goal=Goal(most=3)),
-    ]),
-    ("Dissemination latency", [
-        Row("spread_10", "change_ms_p50", "Metadata update, 10 members, median", "ms"),
-        Row("news", "change_ms_p50", "Metadata update, 50 members, median", "ms"),
-        Row("news", "change_ms_p99", "Metadata update, 50 members, p99", "ms"),
-        Row("spread_100", "change_ms_p50", "Metadata update, 100 members, median", "ms"),
-        Row("spread", "change_ms_p50", "Metadata update, 200 members, median", "ms"),
-        Row("spread", "change_ms_p99", "Metadata update, 200 members, p99", "ms"),
-        Row("news", "broadcast_ms_p50", "User broadcast, 50 members, median", "ms"),
-        Row("news", "broadcast_ms_p99", "User broadcast, 50 members, p99", "ms"),
-        Row("spread", "broadcast_ms_p50", "User broadcast, 200 members, median", "ms"),
-        Row("spread", "broadcast_ms_p99", "User broadcast, 200 members, p99", "ms"),
-        Row("news", "one_join_ms_p50", "Join, 50 members: join latency", "ms"),
-        Row("news", "one_join_all_ms_p50", "Join, 50 members: convergence time", "ms"),
-    ]),
-    ("One broadcast among 137 members", [
-        compared("single", "broadcast_ms_p50", "Latency, median", "ms"),
-        compared("single", "broadcast_ms_p99", "Latency, p99", "ms", goal=Goal(most=20)),
-    ]),
-    ("2,000 broadcasts per second among 10 members", broadcasts("sustained", 2000)),
-    ("20,000 broadcasts per second among 10 members, with a raised budget",
-     broadcasts("raised", 20_000)),
-    ("1,000 broadcasts per second among 50 members, with 5 % packet loss",
-     broadcasts("lossy", 1000)),
-    ("1,000 user events per second among 10 agents", [
-        *(replace(row, serf=True) for row in delivery("agents", 1000)),
-        compared("agents", "client_cores", "CPU of the load generator", "cores", ratio=False,
-                 serf=True),
-    ]),
-    ("Many nodes in one process", [
-        Row("dense", "idle_cpu_ms", "200 idle nodes: CPU time per node", "ms/s",
-            goal=Goal(most=0.06, asio_most=0.09)),
-        Row("dense", "idle_packet_us", "200 idle nodes: CPU time per datagram sent", "µs",
-            goal=BODIES),
-        Row("load", "load_packet_us", "50 nodes under load: CPU time per ping", "µs", goal=BODIES),
-        compared("single", "resident_kib", "137 nodes: resident memory per node", "KiB",
-                 goal=Goal(most=35)),
-        Row("dense", "resident_kib", "200 nodes: resident memory per node", "KiB",
-            goal=Goal(most=40)),
-        Row("dense", "all_s", "200 sequential joins: convergence time", "s", goal=Goal(most=1.5)),
-        Row("grow", "all_s", "300 sequential joins: convergence time", "s", goal=Goal(most=2)),
-        Row("burst", "all_s", "500 concurrent joins: convergence time", "s", goal=Goal(most=3)),
-        Row("burst", "joins_failed", "500 concurrent joins: failures", "", ratio=False,
-            goal=Goal(most=0)),
-        Row("burst", "join_ms_p50", "500 concurrent joins: join latency, median", "ms"),
-        Row("burst", "join_ms_p99", "500 concurrent joins: join latency, p99", "ms"),
-        compared("storm", "total_s", "1,370 nodes: startup and convergence", "s",
-                 goal=Goal(baseline=1 / 3)),
-        compared("thousands", "total_s", "5,000 nodes: startup and convergence", "s",
-                 goal=Goal(most=60)),
-        Row("thousands", "idle_cores", "5,000 nodes: idle CPU", "cores", goal=Goal(most=1)),
-        Row("thousands", "resident_gib", "5,000 nodes: total resident memory", "GiB",
-            goal=Goal(most=6)),
-    ]),
-    ("10,000 nodes in two processes", [
-        Row("pair", "total_s", "Startup and convergence; cd4e93b has 5,000 in one process",
-            "s", goal=Goal(baseline=1.5), baseline="thousands"),
-        Row("pair", "joins_failed", "Failed joins", "", ratio=False),
-        Row("pair", "peak_gib", "Peak resident memory of both processes", "GiB", goal=Goal(most=8)),
-    ]),
-    ("One node in a cluster of 10,000", [
-        Row("view", "view_idle_ms", "CPU time without anti-entropy", "ms/s", goal=Goal(most=0.1)),
-        Row("datagrams", "bare_ms", "CPU time of the same datagrams without a protocol", "ms/s",
-            ratio=False),
-        Row("view", "view_with_ms", "CPU time with anti-entropy at the LAN profile's rate", "ms/s",
-            goal=Goal(most=0.25)),
-        Row("view", "view_asking_ms", "CPU time of one outgoing push-pull", "ms"),
-        Row("view", "view_answering_ms", "CPU time of one incoming push-pull", "ms"),
-        Row("view", "view_mib", "Member list memory after push-pulls", "MiB", goal=Goal(most=4)),
-        Row("view", "view_peak_mib", "Member list memory, peak", "MiB", goal=Goal(most=8)),
-    ]),
-    ("Network traffic among 50 members", [
-        Row("events", "idle_packets", "Idle, per node", "datagrams/s", goal=LITTLE_MORE),
-        Row("events", "idle_bytes", "Idle, per node", "bytes/s", goal=LITTLE_MORE),
-        Row("events", "one_join_packets", "One join, whole cluster", "datagrams", goal=LITTLE_MORE),
-        Row("events", "one_join_bytes", "One join, whole cluster", "bytes", goal=LITTLE_MORE),
-        Row("events", "kill_packets", "One crash, whole cluster", "datagrams", goal=LITTLE_MORE),
-        Row("events", "kill_bytes", "One crash, whole cluster", "bytes", goal=LITTLE_MORE),
-        Row("events", "change_packets", "One metadata update, whole cluster", "datagrams",
-            goal=LITTLE_MORE),
-        Row("events", "change_bytes", "One metadata update, whole cluster", "bytes",
-            goal=LITTLE_MORE),
-        Row("events", "broadcast_packets", "One user broadcast, whole cluster", "datagrams"),
-        Row("events", "broadcast_bytes", "One user broadcast, whole cluster", "bytes"),
-    ]),
-    ("Throughput and overhead", [
-        Row("reliable", "reliable_mb_s", "Reliable messages of 1 MiB, default settings", "MB/s",
-            more=True),
-        compared("bare", "reliable_mb_s", "Reliable messages of 1 MiB, compression off", "MB/s",
-                 more=True, goal=Goal(times=1.3)),
-        Row("decode", "decode_ns", "Decode a 1,400-byte packet of 20 membership updates", "ns",
-            goal=Goal(times=10)),
-        Row("seal", "seal_ns", "Encrypt 1,400 bytes with AES-256-GCM", "ns"),
-        Row("seal", "open_ns", "Decrypt 1,400 bytes with AES-256-GCM", "ns"),
-        Row("keyed", "idle_heap_calls", "50 idle nodes, encrypted: allocations per second", "",
-            goal=Goal(most=0)),
-        Row("keyed", "idle_late_turns", "50 idle nodes, encrypted: event-loop stalls", "",
-            ratio=False),
-        Row("keyed", "idle_accusations", "50 idle nodes, encrypted: suspicions received", "",
-            ratio=False),
-        Row("syscalls", "idle_calls", "50 idle nodes, encrypted: system calls per node per second",
-            ""),
-    ]),
-]
+def by_size(figure: str, title: str, *sizes: int) -> list[Row]:
+    return [Row(f"cluster_{size}", figure, f"{size:,} nodes: {title}") for size in sizes]
 
 
-def chosen(pattern):
-    """The jobs and sections that have a row whose key or title matches a compiled pattern."""
-    sections = [(title, [row for row in rows if pattern.search(row.key) or
-                         pattern.search(row.title)]) for title, rows in SECTIONS]
-    wanted = {job for _, rows in sections for row in rows for job in (row.job, row.baseline)}
-    return ([job for job in JOBS if job.key in wanted],
-            [(title, rows) for title, rows in sections if rows])
+CRASH = Row("processes", "kill_all_s", "Crash detection (s)")
+FREEZE = Row("processes", "freeze_all_s", "Freeze detection (s)")
+UPDATE = Row("processes", "change_ms_p50", "Update latency, median (ms)")
+IDLE_CPU = Row("processes", "idle_cpu_ms", "Idle CPU per process (ms/s)")
+MEMORY = Row("processes", "resident_mib", "Resident memory per process (MiB)")
+RATES = {1: rate("fanout_1_100", "1 receiver"), 9: rate("fanout_9_100", "9 receivers"),
+         49: rate("fanout_49_100", "49 receivers")}
+STATE_CHANGE = Row("state_50", "change_ms_p50", "Change latency (ms)")
+
+TABLES = (
+    Table("processes", "50 processes", (
+        CRASH, FREEZE, Row("processes", "false_positives", "False positives", worst=True),
+        UPDATE, Row("processes", "change_ms_max", "Update latency, maximum (ms)"), IDLE_CPU, MEMORY,
+        Row("processes", "idle_bytes", "Idle traffic per process (bytes/s)"))),
+    Table("fanout", "Messages per second", (
+        *RATES.values(),
+        rate("fanout_1_1000", "1 receiver, 1,000 bytes"),
+        rate("fanout_9_1000", "9 receivers, 1,000 bytes"),
+        rate("fanout_9_100", "9 receivers, encrypted", "keyed"),
+        rate("fanout_9_100", "9 receivers, C API", "c"),
+        rate("fanout_9_100", "9 receivers, Serf events", "serf"),
+        rate("fanout_1_100", "1 receiver, `send`", "send"))),
+    Table("fanout_cost", "Cost of fan-out", (
+        Row("fanout_1_100", "cpu_us_per_delivery", "1 receiver: CPU per delivery (µs)"),
+        Row("fanout_9_100", "cpu_us_per_delivery", "9 receivers: CPU per delivery (µs)"),
+        Row("fanout_9_100", "peak_kib", "9 receivers: sender's peak memory (KiB)"),
+        Row("fanout_1_100", "delivered_percent", "`send`: delivered (%)", True, "send"))),
+    sustained("sustained", "10 nodes, 2,000 per second",
+              Row("sustained", "cpu_cores", "CPU, all nodes (cores)"),
+              Row("sustained", "bytes_per_byte", "Bytes sent per byte delivered")),
+    sustained("raised", "10 nodes, 20,000 per second, raised budget"),
+    sustained("lossy", "50 nodes, 1,000 per second, 5 % loss"),
+    Table("latency", "Latency by cluster size", (
+        *by_size("kill_all_s", "crash detection (s)", 10, 50, 137, 1000, 5000),
+        *by_size("change_ms_p50", "update, median (ms)", 10, 50, 137),
+        *by_size("broadcast_ms_p50", "broadcast, median (ms)", 137),
+        *by_size("broadcast_ms_p99", "broadcast, p99 (ms)", 137),
+        Row("burst", "all_s", "200 concurrent joins: convergence (s)"),
+        *by_size("total_s", "startup (s)", 1000, 5000),
+        Row("pair", "total_s", "10,000 nodes, two processes: startup (s)"))),
+    Table("cost", "Cost by cluster size", (
+        *by_size("resident_kib", "memory per node (KiB)", 137, 5000),
+        *by_size("idle_cpu_ms", "idle CPU per node (ms/s)", 137, 5000),
+        *by_size("idle_heap_calls", "idle allocations per second", 50),
+        Row("pings", "load_packet_us", "50 nodes: CPU per ping (µs)"))),
+    Table("datagrams", "Datagrams among 50 nodes", (
+        Row("cluster_50", "one_join_packets", "One join"),
+        Row("cluster_50", "kill_packets", "One crash"),
+        Row("cluster_50", "change_packets", "One update"),
+        Row("cluster_50", "broadcast_packets", "One broadcast"))),
+    Table("view", "One node among 10,000", (
+        Row("view", "view_idle_ms", "CPU without push-pull (ms/s)"),
+        Row("view", "view_with_ms", "CPU with push-pull (ms/s)"),
+        Row("view", "view_mib", "Member list (MiB)"))),
+    Table("reliable", "Reliable messages", (
+        Row("reliable", "reliable_mb_s", "Default settings (MB/s)", more=True),
+        Row("uncompressed", "reliable_mb_s", "Compression off (MB/s)", more=True))),
+    Table("codec", "One 1,400-byte packet", (
+        Row("decode", "decode_ns", "Decode 20 updates (ns)"),
+        Row("encrypt", "seal_ns", "Encrypt with AES-256-GCM (ns)"))),
+    Table("state", "State, 50 nodes", (
+        Row("state_50", "idle_bytes", "Idle traffic per node (bytes/s)"),
+        Row("state_50", "idle_cpu_ms", "Idle CPU per node (ms/s)"),
+        Row("state_50", "memory_ratio", "Memory per stored byte"),
+        STATE_CHANGE,
+        Row("state_50", "join_s_p50", "A joiner has everything (s)"),
+        Row("state_50", "writing_ms_p50", "All writing: change latency (ms)"),
+        Row("state_50", "writing_cpu_ms", "All writing: CPU per node (ms/s)"),
+        Row("state_50", "writing_overhead", "All writing: bytes sent per byte delivered"))),
+    Table("state_large", "State, 200 nodes", (
+        Row("state_200", "change_ms_p50", "Change latency (ms)"),
+        Row("state_200", "writing_ms_p50", "All writing: change latency (ms)"),
+        Row("state_200", "crash_s_p50", "All writing: crash detection (s)"))),
+    Table("agent", "Agent", (
+        Row("agent_idle", "idle_cpu_ms", "Idle CPU (ms/s)"),
+        Row("agent_idle", "resident_mib", "Idle resident memory (MiB)"),
+        Row("agent_tags", "tag_ms_p50", "Tag change, median (ms)"),
+        Row("agent_tags", "tag_ms_p99", "Tag change, p99 (ms)"))),
+    Table("agent_events", "10 agents, 1,000 events per second", delivery("agent_events")),
+    Table("services", "Services", (
+        Row("agent_dns", "check_ms_p50", "Check result in DNS, median (ms)"),
+        Row("agent_dns", "check_ms_p99", "Check result in DNS, p99 (ms)"),
+        Row("agent_dns", "crash_ms_p99", "Crash under `gossipod run` in DNS, p99 (ms)"),
+        Row("agent_checks", "added_cpu_ms", "Added CPU of ten TCP checks at 10 s (ms/s)"))),
+    Table("http", "HTTP and DNS", (
+        Row("agent_http", "added_cpu_ms", "Added CPU, with an open status page (ms/s)"),
+        Row("agent_http", "loaded_ping_ms_p99", "Ping under client load, p99 (ms)"),
+        Row("agent_http", "metrics_ms", "`/metrics` (ms)"),
+        Row("agent_http", "members_ms", "`/v1/members?limit=1000` (ms)"),
+        Row("agent_http", "targets_ms", "`/sd/prometheus` (ms)"),
+        Row("agent_http", "large_mib", "Resident memory (MiB)"),
+        Row("agent_page", "first_rows_ms", "Status page: first rows (ms)"),
+        Row("agent_page", "browser_cores", "Status page: browser CPU (cores)"))),
+)
+
+# The opening table of the page and the README. Their jobs need three complete runs in every column.
+HEADLINES = (
+    replace(CRASH, title="One of 50 processes crashes, until all know (s)"),
+    replace(FREEZE, title="One of 50 processes freezes, until all know (s)"),
+    replace(UPDATE, title="Metadata update among 50 processes (ms)"),
+    IDLE_CPU,
+    MEMORY,
+    replace(RATES[1], title="100-byte messages per second to 1 receiver"),
+    replace(RATES[9], title="100-byte messages per second to 9 receivers"),
+    replace(STATE_CHANGE, title="A change of replicated state among 50 nodes (ms)"),
+)
+HEADLINE_JOBS = frozenset(row.job for row in HEADLINES)
+
+
+def chosen(pattern: re.Pattern[str]) -> tuple[list[Job], list[Table]]:
+    """The rows whose key or title matches, and their jobs."""
+    tables = [replace(table, rows=tuple(row for row in table.rows
+                                        if pattern.search(row.key) or pattern.search(row.title)))
+              for table in TABLES]
+    wanted = {row.job for table in tables for row in table.rows}
+    return [job for job in JOBS if job.key in wanted], [table for table in tables if table.rows]

@@ -1,164 +1,144 @@
-"""Runs jobs: each run is a process of its own, the columns in turn, or side by side where only
-counts matter. Whatever goes wrong in a run becomes its result: {"failed": "why"}."""
+"""Runs jobs: one process at a time, with the columns in turn.
 
-import concurrent.futures
+Whatever goes wrong in a run becomes its result: {"failed": "why"}.
+"""
+
 import contextlib
 import json
-import shutil
+import os
+import signal
 import subprocess
 import sys
 import time
-from pathlib import Path
+from collections.abc import Callable, Sequence
+from typing import Self
 
-from compare import loss, syscalls
-from compare.jobs import ASIO, BASELINE, COLUMNS, THEIRS, URING, side_by_side
+from compare import loss
+from compare.figures import Result
+from compare.jobs import BACKENDS, Job, base_column
+from compare.programs import Programs
 
-EVENTS = str(Path(__file__).resolve().parent.parent / "events.py")
-STAGGER_SECONDS = 1.3  # between runs side by side, so that their clusters do not form at once
+TIMEOUT_SECONDS = 900  # of any run; the waits within a run have shorter limits
+RETRIES = 2  # per column of a job that needs complete runs
+GO_TUNING = ("GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG")  # Go runs with its defaults
+LABELS = ("body", "join_failure")  # any other text in a result says why a figure is missing
 
 
-def say(text):
+def say(text: str) -> None:
     print(text, file=sys.stderr, flush=True)
 
 
-def last_line(text):
-    lines = [line for line in text.split("\n") if line.strip()]
-    return lines[-1] if lines else ""
+def last_line(text: str) -> str:
+    return text.strip().rpartition("\n")[2]
 
 
-def parsed(code, out, err):
-    """What a run printed, or what can be said of one that printed nothing."""
+def parsed(code: int, out: str, err: str) -> Result:
+    """What a run printed, or how it ended if it printed no result."""
     with contextlib.suppress(ValueError):
         result = json.loads(last_line(out))
-        if isinstance(result, dict) and "ready" not in result:
+        if isinstance(result, dict):
             return result
     return {"failed": f"ended with {code}: {last_line(err)[-200:]}"}
 
 
-class Crowd:
-    """Stands for many members beside one run: see bench/ours/crowd.h."""
+def execute(command: Sequence[str], timeout: float) -> Result:
+    """Runs the command in a process group of its own, so that nothing outlives the run."""
+    environment = {name: value for name, value in os.environ.items() if name not in GO_TUNING}
+    with subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          stderr=subprocess.PIPE, text=True, process_group=0,
+                          env=environment | {"PYTHONDONTWRITEBYTECODE": "1"}) as child:
+        try:
+            out, err = child.communicate(timeout=timeout)
+        except subprocess.TimeoutExpired:
+            return {"failed": f"timed out after {timeout:g} s"}
+        finally:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(child.pid, signal.SIGKILL)
+    return parsed(child.returncode, out, err)
 
-    def __init__(self, program, members, flood_seconds="3"):
-        self.child = subprocess.Popen([program, "crowd", "--members", str(members), "--seconds",
-                                       flood_seconds], text=True,
-                                      stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+
+def checked(result: Result, column: str) -> Result:
+    """Marks a run as failed if a phase gave up, or if it had another backend than its column."""
+    backend = base_column(column)
+    if backend in BACKENDS and result.get("body", backend) != backend:
+        return {"failed": f"ran with {result['body']}"}
+    reasons = [text for key, text in result.items() if isinstance(text, str) and key not in LABELS]
+    return {"failed": reasons[0], **result} if reasons and "absent" not in result else result
+
+
+def complete(runs: Sequence[Result]) -> int:
+    return sum("failed" not in run and "absent" not in run for run in runs)
+
+
+def is_absent(runs: Sequence[Result]) -> bool:
+    return any("absent" in run for run in runs)
+
+
+class Crowd:
+    """Simulates many members beside one run: see bench/ours/crowd.h."""
+
+    def __init__(self, program: str, members: int, flood_seconds: str = "3") -> None:
+        self.child = subprocess.Popen(
+            [program, "crowd", "--members", str(members), "--seconds", flood_seconds], text=True,
+            stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+        assert self.child.stdout
         self.ports = json.loads(self.child.stdout.readline())
 
-    def words(self):
+    def words(self) -> list[str]:
         return ["--crowd", str(self.ports["control"]), "--port", str(self.ports["port"])]
 
-    def __enter__(self):
+    def __enter__(self) -> Self:
         return self
 
-    def __exit__(self, *_):
-        self.child.stdin.close()
-        try:
-            self.child.wait(5)
-        except subprocess.TimeoutExpired:
-            self.child.kill()
-            self.child.wait()
-        self.child.stdout.close()
+    def __exit__(self, *_: object) -> None:
+        self.child.kill()
+        self.child.communicate()
 
 
 class Runner:
-    """`folder` holds both programs; `theirs_absent` says why there is none of memberlist's.
+    def __init__(self, programs: Programs, quick: bool) -> None:
+        self.programs, self.quick = programs, quick
 
-    `baseline` is the folder of the baseline's programs, and `baseline_absent` why there are none.
-    """
-
-    def __init__(self, folder, scratch, runs, quick, theirs_absent="", baseline="",
-                 baseline_absent=""):
-        self.agent = str(Path(folder).parent.parent / "bin" / "gossipod")
-        self.baseline, self.baseline_absent = Path(baseline), baseline_absent
-        self.ours = str(Path(folder) / "measure")
-        self.theirs = str(Path(folder) / "measure_memberlist")
-        self.packet = str(Path(scratch) / "packet")
-        self.runs, self.quick, self.theirs_absent = runs, quick, theirs_absent
-
-    def prepare(self):
-        subprocess.run([self.ours, "packet", "--packet", self.packet], check=True,
-                       stdout=subprocess.DEVNULL)
-
-    def command(self, job, column):
-        words = (self.quick and job.quick or job.words).format(packet=self.packet).split()
-        if job.kind == "agents":
-            agent = {THEIRS: shutil.which("serf"), BASELINE: str(self.baseline / "gossipod")}
-            return [sys.executable, "-B", EVENTS, agent.get(column, self.agent), *words]
-        if column == THEIRS:
-            return [self.theirs, *words, *job.theirs.split()]
-        if column == BASELINE:  # the first of two equal options counts
-            return [str(self.baseline / "measure"), words[0], *job.baseline.split(), *words[1:],
-                    "--body", URING]
-        return [self.ours, *words, "--body", URING if column == URING else ASIO]
-
-    def once(self, job, column):
-        command = self.command(job, column)
+    def once(self, job: Job, column: str) -> Result:
+        if reason := self.programs.absence(job.commands[column]):
+            return {"absent": reason}
+        command = self.programs.resolve(job.words(column, self.quick))
         if job.loss_percent:
+            if not loss.available():
+                return {"absent": "needs nftables and network namespaces"}
             command = loss.prefix(job.loss_percent) + command
-        timeout = job.theirs_timeout if column == THEIRS and job.theirs_timeout else job.timeout
         try:
-            if job.kind == "syscalls":
-                return syscalls.counted(command, 2 if self.quick else 5, timeout)
-            if job.kind == "crowd":
-                members = (command[command.index("--members") + 1] if "--members" in command
-                           else 1)
-                with Crowd(self.ours, members) as crowd:
-                    return self.plain(command + crowd.words(), timeout)
-            return self.plain(command, timeout)
-        except subprocess.TimeoutExpired:
-            return {"failed": f"timed out after {timeout:.0f} s", "hopeless": True}
+            with contextlib.ExitStack() as stack:
+                if job.crowd:
+                    members = dict(zip(command, command[1:], strict=False)).get("--members", "1")
+                    crowd = Crowd(str(self.programs.paths["measure"]), int(members))
+                    command += stack.enter_context(crowd).words()
+                return checked(execute(command, TIMEOUT_SECONDS), column)
         except (OSError, ValueError) as error:
             return {"failed": str(error)}
 
-    @staticmethod
-    def plain(command, timeout):
-        done = subprocess.run(command, stdin=subprocess.DEVNULL, capture_output=True, text=True,
-                              timeout=timeout, check=False)
-        return parsed(done.returncode, done.stdout, done.stderr)
+    def logged(self, job: Job, column: str) -> Result:
+        begin = time.monotonic()
+        result = self.once(job, column)
+        reason = result.get("failed") or result.get("absent")
+        say(f"  {job.key}, {column}: {time.monotonic() - begin:.0f} s"
+            + (f", {reason}" if reason else ""))
+        return result
 
-    def absent(self, job, column):
-        """Why the column of that job is not measured, or ""."""
-        if column not in job.columns:
-            return job.absent
-        if job.loss_percent and not loss.available():
-            return "needs nftables and network namespaces"
-        if column == THEIRS and job.kind == "agents":
-            return "" if shutil.which("serf") else "needs Serf"
-        return {THEIRS: self.theirs_absent, BASELINE: self.baseline_absent}.get(column, "")
+    def measure(self, job: Job, runs: int, results: dict[str, list[Result]], retry: bool = False,
+                after_run: Callable[[], object] = lambda: None) -> None:
+        """Adds the runs that `results` lacks. With `retry`, it also makes up for failed runs."""
+        def run(column: str) -> None:
+            results[column].append(self.logged(job, column))
+            after_run()
 
-    def measure(self, job):
-        """Column -> results of its runs."""
-        rounds = min(job.runs or self.runs, self.runs)
-        results = {}
-        for column in (*COLUMNS, *job.columns):
-            reason = self.absent(job, column)
-            results[column] = [{"absent": reason}] if reason or column not in job.columns else []
-        at_once = (job.together if job.counted else 1)
-        for first in range(0, rounds, at_once):
-            running = [column for column in job.columns if not hopeless(results[column])
-                       and not (column == THEIRS and job.theirs_timeout and results[column])]
-            begin = time.monotonic()
-            batch = [column for _ in range(min(at_once, rounds - first)) for column in running]
-            for column, result in self.batch(job, batch):
-                results[column].append(result)
-            took = time.monotonic() - begin
-            say(f"  {job.key}: {min(first + at_once, rounds)} of {rounds} rounds, {took:.0f} s")
-        return results
-
-    def batch(self, job, columns):
-        shared = [column for column in columns if column in side_by_side(job)]
-        done = [(column, self.once(job, column)) for column in columns if column not in shared]
-        with concurrent.futures.ThreadPoolExecutor(max(len(shared), 1)) as pool:
-            started = []
-            for column in shared:
-                time.sleep(STAGGER_SECONDS if started else 0)
-                started.append((column, pool.submit(self.once, job, column)))
-        return done + [(column, future.result()) for column, future in started]
-
-
-def hopeless(results):
-    """Whether another run is not worth its time: there is none, or two took long and failed."""
-    if any("absent" in result for result in results):
-        return True
-    return sum("hopeless" in result or "did not converge" in result.get("failed", "")
-               for result in results) >= 2
+        for column in job.commands:
+            results.setdefault(column, [])
+        for turn in range(runs):
+            for column in job.commands:
+                if len(results[column]) <= turn and not is_absent(results[column]):
+                    run(column)
+        for _ in range(RETRIES if retry else 0):
+            for column in job.commands:
+                if complete(results[column]) < runs and not is_absent(results[column]):
+                    run(column)

@@ -1,63 +1,68 @@
-"""The opening of docs/performance.md: a summary table, and the data for bench/plot.py."""
+"""The opening of docs/performance.md: the headline table, and the data for bench/plot.py."""
 
+from dataclasses import dataclass
 from typing import Any
 
-from compare.figures import Cell, number
-from compare.jobs import ASIO, COLUMNS, JOBS, THEIRS, URING
+from compare import table
+from compare.figures import Cell, Results, number
+from compare.jobs import ASIO, BACKENDS, MEMBERLIST, RIVALS, URING, ZEROMQ
+from compare.rows import HEADLINES, RATES, Row, by_size
 
-LABELS = {THEIRS: "memberlist", ASIO: "gossipod, Asio", URING: "gossipod, io_uring"}
-# Job, figure, title, unit.
-ROWS = (
-    ("events", "kill_all_s", "Crash detected by all of 50 members", "s"),
-    ("news", "change_ms_p50", "Metadata dissemination among 50 members", "ms"),
-    ("sustained", "complete_per_s", "Broadcasts delivered to all of 10 members, 2,000/s offered",
-     "per second"),
-    ("raised", "complete_per_s", "The same with a raised budget, 20,000/s offered", "per second"),
-    ("load", "load_packet_us", "CPU time per ping under load", "µs"),
-    ("view", "view_mib", "Memory for a list of 10,000 members", "MiB"),
-    ("events", "idle_bytes", "Traffic of an idle node among 50", "bytes/s"),
-)
-# File, title, axis, figure, jobs.
+
+@dataclass(frozen=True)
+class Plot:
+    file: str
+    title: str
+    x_axis: str
+    y_axis: str
+    rival: str
+    rows: dict[int, Row]  # by their position on the horizontal axis
+
+
+def sizes(figure: str, *nodes: int) -> dict[int, Row]:
+    return dict(zip(nodes, by_size(figure, "", *nodes), strict=True))
+
+
 PLOTS = (
-    ("performance_detection.svg", "Time until all members detect a crash", "Detection time (s)",
-     "kill_all_s", ("deaths_10", "events", "deaths_100", "deaths", "storm", "thousands")),
-    ("performance_dissemination.svg", "Median time for a metadata update to reach a member",
-     "Dissemination latency (ms)", "change_ms_p50", ("spread_10", "news", "spread_100", "spread")),
+    Plot("performance_detection.svg", "Time until all members detect a crash",
+         "Members in one process", "Detection time (s)", MEMBERLIST,
+         sizes("kill_all_s", 10, 50, 137, 1000, 5000)),
+    Plot("performance_dissemination.svg", "Median latency of a metadata update",
+         "Members in one process", "Latency (ms)", MEMBERLIST, sizes("change_ms_p50", 10, 50, 137)),
+    Plot("performance_fanout.svg", "100-byte messages delivered to every receiver",
+         "Receiver processes", "Messages per second", ZEROMQ, RATES),
 )
-CAPTION = """\
-The table and the plots omit failed runs, which the tables below count.
-The plots show the median, with bars from the minimum to the maximum. All nodes of a cluster share
-one process and the loopback interface. The results therefore contain no network latency, and they
-include the time that nodes wait for the machine's CPUs. [Experiments](experiments.md) covers host
-failures and faulty networks."""
 
 
-def members(key: str) -> int:
-    words = next(job for job in JOBS if job.key == key).words.split()
-    return int(words[words.index("--nodes") + 1])
-
-
-def points(results: dict[str, Any], jobs: tuple[str, ...], column: str,
-           figure: str) -> list[list[float]]:
-    """A cluster size without a result has no point."""
-    cells = {members(job): Cell(results[job][column], figure) for job in jobs}
+def points(plot: Plot, column: str, results: Results) -> list[list[float]]:
+    """A size without a result has no point."""
+    cells = {size: table.cells_of(row, results).get(column) for size, row in plot.rows.items()}
     return [[size, cell.median, min(cell.values), max(cell.values)]
-            for size, cell in sorted(cells.items()) if cell.values]
+            for size, cell in cells.items() if cell and cell.median is not None]
 
 
-def plot_data(results: dict[str, Any]) -> list[dict[str, Any]]:
-    return [{"file": file, "axis": axis, "panels": [{"title": title, "series": [
-        {"label": LABELS[column], "points": points(results, jobs, column, figure)}
-        for column in COLUMNS]}]} for file, title, axis, figure, jobs in PLOTS]
+def plot_data(results: Results) -> list[dict[str, Any]]:
+    return [{"file": plot.file, "axis": plot.y_axis, "panels": [
+        {"title": plot.title, "x": plot.x_axis, "series": [
+            {"label": table.label(column, (), results), "points": points(plot, column, results)}
+            for column in (plot.rival, *BACKENDS)]}]} for plot in PLOTS]
 
 
-def markdown(results: dict[str, Any]) -> str:
-    lines = ["## Summary", "", f"| Median | {' | '.join(LABELS.values())} |",
-             "| --- | ---: | ---: | ---: |"]
-    for job, figure, title, unit in ROWS:
-        cells = [Cell(results[job][column], figure) for column in COLUMNS]
-        texts = [f"{number(cell.median)} {unit}" if cell.values else "no result" for cell in cells]
-        lines.append(f"| {title} | {' | '.join(texts)} |")
-    for file, title, *_ in PLOTS:
-        lines += ["", f"![{title}, against cluster size](plots/{file})"]
-    return "\n".join([*lines, "", CAPTION])
+def plot_links() -> str:
+    return "\n\n".join(f"![{plot.title}](plots/{plot.file})" for plot in PLOTS)
+
+
+def median_text(cell: Cell) -> str:
+    return "no result" if cell.median is None else number(cell.median) + cell.failures()
+
+
+def headlines(results: Results) -> str:
+    """Shows the backend that gossipod selects by default on this machine."""
+    cells = [table.cells_of(row, results) for row in HEADLINES]
+    backend = URING if any(each[URING].values for each in cells) else ASIO
+    lines = []
+    for row, each in zip(HEADLINES, cells, strict=True):
+        rival = table.best_rival(row, each) or next(name for name in RIVALS if name in each)
+        lines.append([row.title, median_text(each[backend]), median_text(each[rival]), rival])
+    return table.markdown(["Median", table.label(backend, (), results), "Other", "Compared with"],
+                          lines)

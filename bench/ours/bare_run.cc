@@ -69,7 +69,7 @@ void run_bare(const Options& options) {
   close(socket);
   if (static_cast<double>(heard) < window) give_up("failed", "the load generator does not answer");
   Figures figures;
-  figures.set("bare_ms", 1000 * used / window);
+  figures.set("view_idle_ms", 1000 * used / window);
   figures.print();
 }
 

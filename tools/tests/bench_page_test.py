@@ -9,21 +9,20 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-from compare import jobs, record, rows, summary, table
+from compare import document, jobs, record, rows, summary
 
 ROOT = Path(__file__).resolve().parent.parent.parent
 ABOUT = {"machine": "a synthetic machine", "load": "a synthetic load"}
 
 
-def synthetic_results():
-    """Three runs per column: 10, 20 and 40 for memberlist, and a tenth of that for gossipod."""
+def synthetic_results(theirs=10):
+    """Runs with 1, 2 and 4 for gossipod, and `theirs` times that for the other columns."""
     results = {}
     for job in jobs.JOBS:
-        figures = [row.figure for _, each in rows.SECTIONS for row in each if row.job == job.key]
+        figures = [row.figure for table in rows.TABLES for row in table.rows if row.job == job.key]
         results[job.key] = {
-            column: [dict.fromkeys(figures, value * (10 if column == jobs.THEIRS else 1))
-                     for value in (1, 2, 4)] if column in job.columns else [{"absent": job.absent}]
-            for column in (*jobs.COLUMNS, *job.columns)}
+            column: [dict.fromkeys(figures, value * (theirs if column in jobs.RIVALS else 1))
+                     for value in (1, 2, 4, 2, 2)[:max(job.runs, 3)]] for column in job.commands}
     return results
 
 
@@ -32,15 +31,15 @@ class PageCase(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
         self.json, self.page = self.folder / "run.json", self.folder / "performance.md"
 
-    def save(self, results=None, runs=5, **more):
-        run = record.create(ABOUT, "BUSY", results or synthetic_results(), runs=runs, **more)
+    def save(self, results=None, **more):
+        run = record.create(ABOUT, "BUSY", results or synthetic_results(), **more)
         record.write(run, self.json)
         return run
 
-    def render(self):
+    def render(self, *words):
         return subprocess.run([sys.executable, "-B", ROOT / "bench" / "run.py", "--from-json",
-                               self.json, "--write", self.page], capture_output=True, text=True,
-                              check=False)
+                               self.json, "--write", self.page, *words], capture_output=True,
+                              text=True, check=False)
 
 
 class Records(PageCase):
@@ -58,18 +57,26 @@ class Records(PageCase):
 
     def test_results_pasted_from_another_run_are_refused(self):
         run = self.save()
-        run["results"]["thousands"][jobs.ASIO][0]["total_s"] = 59
+        run["results"]["cluster_5000"][jobs.ASIO][0]["total_s"] = 59
         record.write(run, self.json)
         self.assert_refused("edited after the run")
 
-    def test_results_reused_with_earlier_are_refused(self):
-        self.save(reused=["dense"])
-        self.assert_refused("from an earlier run: dense")
+    def test_a_smoke_test_is_refused(self):
+        self.save(quick=True)
+        self.assert_refused("measured with --quick")
 
-    def test_short_runs_are_refused(self):
-        for options in ({"quick": True}, {"runs": 4}):
-            self.save(**options)
-            self.assert_refused("fewer than 5 runs")
+    def test_too_few_runs_are_refused(self):
+        results = synthetic_results()
+        results["burst"][jobs.MEMBERLIST].pop()
+        self.save(results)
+        self.assert_refused("burst, memberlist has fewer than 3 runs")
+
+    def test_a_headline_needs_three_complete_runs_in_every_column(self):
+        for column in jobs.BY_KEY["processes"].commands:
+            results = synthetic_results()
+            results["processes"][column][0] = {"failed": "why"}
+            self.save(results)
+            self.assert_refused(f"processes, {column} has fewer than 3 complete runs")
 
     def test_a_missing_job_is_refused(self):
         self.save({key: value for key, value in synthetic_results().items() if key != "view"})
@@ -77,9 +84,9 @@ class Records(PageCase):
 
     def test_a_job_whose_arguments_changed_is_refused(self):
         run = self.save()
-        run["arguments"]["dense"] = "cluster --nodes 2"
+        run["arguments"]["burst"]["commands"] = {jobs.ASIO: "cluster --nodes 2"}
         record.write({**run, "checksum": record.checksum(run)}, self.json)
-        self.assert_refused("missing or had other arguments: dense")
+        self.assert_refused("missing or had other arguments: burst")
 
     def test_other_files_are_refused(self):
         self.assert_refused("No such file")
@@ -95,21 +102,69 @@ class Summary(unittest.TestCase):
 
     def test_plots_have_the_median_and_range_of_each_measured_size(self):
         memberlist, asio, _ = self.series(synthetic_results(), 0)
-        self.assertEqual(memberlist, [[size, 20, 10, 40] for size in (10, 50, 100, 200)])
-        self.assertEqual(asio, [[size, 2, 1, 4] for size in (10, 50, 100, 200, 1370, 5000)])
-        for points in self.series(synthetic_results(), 1):
-            self.assertEqual([point[0] for point in points], [10, 50, 100, 200])
+        self.assertEqual(memberlist, [[size, 20, 10, 40] for size in (10, 50, 137)])
+        self.assertEqual(asio, [[size, 2, 1, 4] for size in (10, 50, 137, 1000, 5000)])
+        for plot, sizes in ((1, [10, 50, 137]), (2, [1, 9, 49])):
+            for points in self.series(synthetic_results(), plot):
+                self.assertEqual([point[0] for point in points], sizes)
 
     def test_a_job_that_always_failed_has_no_point_and_no_number(self):
         results = synthetic_results()
-        results["events"][jobs.THEIRS] = [{"failed": "did not converge"}]
-        self.assertEqual([point[0] for point in self.series(results, 0)[0]], [10, 100, 200])
-        self.assertIn("50 members | no result | 2.00 s | 2.00 s |", summary.markdown(results))
+        results["fanout_9_100"][jobs.ZEROMQ] = [{"failed": "why"}]
+        self.assertEqual([point[0] for point in self.series(results, 2)[0]], [1, 49])
+        self.assertIn("9 receivers | 2.00 | no result | ZeroMQ |", summary.headlines(results))
 
-    def test_notes_give_the_reason_of_a_later_failed_run(self):
+    def test_the_headlines_count_failed_runs(self):
         results = synthetic_results()
-        results["news"][jobs.ASIO] += 2 * [{"failed": "did not converge"}]
-        self.assertEqual(list(table.notes(results)), ["news, asio: did not converge"])
+        results["processes"][jobs.URING].append({"failed": "why"})
+        self.assertIn("| 2.00, 1 of 4 runs failed |", summary.headlines(results))
+
+    def test_the_headlines_name_their_backend(self):
+        results = synthetic_results()
+        self.assertIn("| gossipod, io_uring |", summary.headlines(results))
+        for columns in results.values():
+            columns[jobs.URING] = [{"absent": "not in this kernel"}]
+        self.assertIn("| gossipod, Asio |", summary.headlines(results))
+
+    def test_every_headline_and_every_point_is_a_row_of_a_table(self):
+        keys = [row.key for table in rows.TABLES for row in table.rows]
+        self.assertEqual(len(keys), len(set(keys)))
+        plotted = [row for plot in summary.PLOTS for row in plot.rows.values()]
+        self.assertLessEqual({row.key for row in (*rows.HEADLINES, *plotted)}, set(keys))
+
+
+class Page(unittest.TestCase):
+    @staticmethod
+    def page(results, warning=""):
+        return document.page(record.create({**ABOUT, "commit": "1234567"}, warning, results))
+
+    def test_the_page_has_every_table_once(self):
+        page = self.page(synthetic_results())
+        self.assertNotIn("1234567", page)
+        for table in rows.TABLES:
+            self.assertEqual(page.count(f"\n| {table.title} |"), 1, table.title)
+        for text in document.TABLE.findall(page):
+            self.assertEqual(len({line.count("|") for line in text.splitlines()}), 1, text)
+
+    def test_the_page_fits_even_if_gossipod_is_behind_in_every_row(self):
+        results = synthetic_results()
+        for row in (row for table in rows.TABLES for row in table.rows if not row.more):
+            for column in set(results[row.job]) & set(jobs.RIVALS):
+                for run in results[row.job][column]:
+                    run[row.figure] /= 100
+        self.assertLessEqual(len(self.page(results).split()), 3500)
+
+    def test_a_longer_page_is_refused(self):
+        with self.assertRaisesRegex(ValueError, "the limit is 3,500"):
+            self.page(synthetic_results(), "word " * 3500)
+
+    def test_the_readme_gets_the_headlines_and_keeps_the_rest(self):
+        results = synthetic_results()
+        old = "## A\n\n| a |\n\n## Performance\n\nText.\n\n| old |\n| --- |\n\n## B\n\n| b |\n"
+        self.assertEqual(document.readme(old, self.page(results)),
+                         old.replace("| old |\n| --- |", summary.headlines(results)))
+        with self.assertRaises(ValueError):
+            document.readme("## Performance\n\n## B\n\n| b |\n", self.page(results))
 
 
 class Plots(PageCase):
@@ -127,16 +182,23 @@ class Plots(PageCase):
         self.assertEqual(re.findall(r"^## (.*)", page, re.M)[0], "Summary")
         for part in ("* machine: a synthetic machine", "* load: a synthetic load", "**BUSY**"):
             self.assertIn(part, page)
-        self.assertEqual(len(plots), 2)
-        for plot in plots:
+        self.assertEqual(len(plots), 3)
+        for plot, rival in zip(plots, ("memberlist", "memberlist", "ZeroMQ"), strict=True):
             self.assertLess(len(plot), 30_000)
-            self.assertLessEqual(set(summary.LABELS.values()),
+            self.assertLessEqual({rival, "gossipod, Asio", "gossipod, io_uring"},
                                  set(ElementTree.fromstring(plot).itertext()))
+
+    def test_the_readme_is_written_with_the_page(self):
+        self.save()
+        readme = self.folder / "README.md"
+        readme.write_text("## Performance\n\n| old |\n", encoding="utf-8")
+        self.assertEqual(self.render("--readme", readme).returncode, 0)
+        self.assertIn(summary.headlines(synthetic_results()), readme.read_text(encoding="utf-8"))
 
     def test_plots_are_drawn_without_memberlist(self):
         results = synthetic_results()
         for columns in results.values():
-            columns[jobs.THEIRS] = [{"absent": "needs Go"}]
+            columns[jobs.MEMBERLIST] = [{"absent": "needs Go"}]
         self.save(results)
         self.assertNotIn(b"memberlist", self.files()[1][0])
 

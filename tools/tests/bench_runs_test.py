@@ -8,7 +8,9 @@ import tempfile
 import unittest
 from pathlib import Path
 
-from compare import jobs, runner
+import usage
+from compare import jobs, programs, runner
+from support.http_agent import HttpAgent
 
 BODIES = (jobs.ASIO, jobs.URING)
 
@@ -21,19 +23,19 @@ class Runs(unittest.TestCase):
         self.scratch = tempfile.TemporaryDirectory()
         self.addCleanup(self.scratch.cleanup)
 
-    def run_it(self, words, body):
-        command = [self.measure, *words.split(), "--body", body]
-        result = runner.Runner.plain(command, 120)
+    def run_it(self, words, body, script=()):
+        command = [*script, self.measure, *words.split(), "--body", body]
+        result = runner.execute(command, 120)
         self.assertNotIn("failed", result, command)
         if body == jobs.URING and "absent" in result:
             self.skipTest(result["absent"])
         self.assertNotIn("absent", result)
         return result
 
-    def on_every_body(self, words, check):
+    def on_every_body(self, words, check, script=()):
         for body in BODIES:
             with self.subTest(body=body):
-                result = self.run_it(words, body)
+                result = self.run_it(words, body, script)
                 if "body" in result:
                     self.assertEqual(result["body"], body)
                 check(result)
@@ -57,7 +59,7 @@ class Runs(unittest.TestCase):
             self.assertGreaterEqual(min(result["idle_late_turns"], result["idle_accusations"]), 0)
 
         self.on_every_body("cluster --nodes 5 --idle 1 --changes 2 --broadcasts 2 --joins 1 "
-                           "--kill 2", check)
+                           "--kill 2 --rejoin 1", check)
 
     def test_a_window_may_be_too_short_for_any_packet(self):
         self.on_every_body("cluster --nodes 2 --idle 0.01",
@@ -90,17 +92,24 @@ class Runs(unittest.TestCase):
                                "--bytes 400 --idle 0.2 --drain 30 --kill 1", check)
 
     def test_a_load_without_senders_is_refused(self):
-        result = runner.Runner.plain([self.measure, "broadcast", "--senders", "0"], 60)
+        result = runner.execute([self.measure, "broadcast", "--senders", "0"], 60)
         self.assertIn("invalid", result["failed"])
 
     def test_a_light_load_of_events_is_delivered(self):
         if not self.command:
             self.skipTest("this build has no agent")
         words = "--nodes 3 --rate 10 --seconds 0.6 --idle 0 --drain 30".split()
-        result = runner.Runner.plain(
-            [sys.executable, "-B", runner.EVENTS, self.command, *words], 120)
+        result = runner.execute(
+            [sys.executable, "-B", programs.BENCH / "events.py", self.command, *words], 120)
         self.assertNotIn("failed", result)
         self.check_all_delivered(result, 10)
+
+    def test_the_backend_of_an_agent_is_the_one_that_it_reports(self):
+        if not self.command:
+            self.skipTest("this build has no agent")
+        with HttpAgent("a", program=self.command) as agent:
+            self.assertEqual(usage.backend_of(agent.process.pid, self.command),
+                             {"body": agent.get("/v1/self")["body"]})
 
     def test_two_processes_form_one_cluster(self):
         def check(result):
@@ -123,15 +132,15 @@ class Runs(unittest.TestCase):
 
     def test_the_packet_has_twenty_claims_and_is_full(self):
         packet = Path(self.scratch.name) / "packet"
-        written = runner.Runner.plain([self.measure, "packet", "--packet", str(packet)], 60)
+        written = runner.execute([self.measure, "packet", "--packet", str(packet)], 60)
         self.assertEqual(written["bytes"], 1400)
-        decoded = runner.Runner.plain(
+        decoded = runner.execute(
             [self.measure, "decode", "--packet", str(packet), "--seconds", "0.05"], 60)
         self.assertEqual((decoded["bytes"], decoded["claims"]), (1400, 20))
         self.assertGreater(decoded["decode_ns"], 0)
 
     def test_what_is_sealed_opens(self):
-        sealed = runner.Runner.plain([self.measure, "seal", "--seconds", "0.05"], 60)
+        sealed = runner.execute([self.measure, "seal", "--seconds", "0.05"], 60)
         self.assertEqual(sealed["sealed_bytes"], 1 + 12 + 1400 + 16)
         self.assertGreater(min(sealed["seal_ns"], sealed["open_ns"]), 0)
 
@@ -149,7 +158,7 @@ class Runs(unittest.TestCase):
     def test_a_loop_without_a_protocol_is_answered(self):
         with runner.Crowd(self.measure, 300) as crowd:
             result = self.run_it("bare --idle 2 " + " ".join(crowd.words()), BODIES[0])
-        self.assertGreater(result["bare_ms"], 0)
+        self.assertGreater(result["view_idle_ms"], 0)
 
     def test_nodes_answer_a_flood(self):
         def check(result):
@@ -160,11 +169,22 @@ class Runs(unittest.TestCase):
             with self.subTest(body=body), runner.Crowd(self.measure, 1, "0.3") as crowd:
                 check(self.run_it("load --nodes 3 " + " ".join(crowd.words()), body))
 
+    def test_separate_processes_go_through_all_phases(self):
+        def check(result):
+            self.assertLessEqual(result["change_ms_p50"], result["change_ms_max"])
+            self.assertEqual(result["false_positives"], 0)
+            for figure in ("change_ms_p50", "idle_cpu_ms", "idle_bytes", "resident_mib",
+                           "kill_all_s", "freeze_all_s"):
+                self.assertGreater(result[figure], 0, figure)
+
+        self.on_every_body("--nodes 4 --changes 1 --warm-up 0 --idle 1.5 --kill 1", check,
+                           [sys.executable, programs.BENCH / "processes.py"])
+
     def test_nonsense_is_refused(self):
         for words in ("", "nothing", "cluster --nodes", "cluster --no-such 1",
                       "cluster --body none"):
             with self.subTest(words=words):
-                result = runner.Runner.plain([self.measure, *words.split()], 60)
+                result = runner.execute([self.measure, *words.split()], 60)
                 self.assertIn("ended with 2", result["failed"])
 
 

@@ -1,0 +1,106 @@
+"""The programs that the jobs name in braces: where they are, and how to build the other ones."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tomllib
+from collections.abc import Iterable
+from pathlib import Path
+
+from compare import about
+from compare.jobs import Job
+
+BENCH = Path(__file__).resolve().parent.parent
+MANIFEST = BENCH / "chitchat" / "Cargo.toml"
+GO_NEEDED = "1.25"
+TARGETS = {"measure": "measure", "fanout": "fanout", "agent": "gossipod_command"}  # of CMake
+
+
+def names_in(command: str) -> list[str]:
+    return re.findall(r"\{(\w+)\}", command)
+
+
+def names_of(jobs: Iterable[Job]) -> set[str]:
+    return {name for job in jobs for command in job.commands.values() for name in names_in(command)}
+
+
+def version_in(text: str) -> tuple[int, ...]:
+    match = re.search(r"(\d+)\.(\d+)", text)
+    return tuple(map(int, match.groups())) if match else ()
+
+
+def build(*command: str | Path, cwd: Path = BENCH, **environment: str) -> str:
+    """Returns why there is no program, or ""."""
+    done = subprocess.run(command, cwd=cwd, env=os.environ | environment, stdout=sys.stderr,
+                          check=False)
+    return "build failed" if done.returncode else ""
+
+
+class Programs:
+    """The programs of one build folder of the preset `bench`."""
+
+    def __init__(self, folder: Path) -> None:
+        self.folder = folder.resolve()
+        tools = self.folder / "bench" / "bin"
+        self.paths = {
+            "bench": BENCH, "measure": tools / "measure", "fanout": tools / "fanout",
+            "agent": self.folder / "bin" / "gossipod", "packet": self.folder / "bench" / "packet",
+            "memberlist": tools / "measure_memberlist",
+            "chitchat": self.folder / "chitchat" / "release" / "measure_chitchat",
+            "serf": Path(shutil.which("serf") or "serf")}
+        self.versions: dict[str, str] = {}
+        self.missing: dict[str, str] = {}  # the reason, by name
+
+    def prepare(self, names: Iterable[str]) -> None:
+        """Builds what CMake does not, and notes what cannot be had."""
+        steps = {"memberlist": self.build_memberlist, "chitchat": self.build_chitchat,
+                 "serf": self.find_serf, "packet": self.write_packet}
+        for name in sorted(names):
+            reason = steps[name]() if name in steps else ""
+            if reason or not self.paths[name].exists():
+                self.missing[name] = reason or "not built"
+
+    def absence(self, command: str) -> str:
+        """Why the command cannot run, or ""."""
+        return next((self.missing[name] for name in names_in(command) if name in self.missing), "")
+
+    def resolve(self, words: Iterable[str]) -> list[str]:
+        return [word.format_map(self.paths) for word in words]
+
+    def build_memberlist(self) -> str:
+        if version_in(about.first_line("go", "env", "GOVERSION")) < version_in(GO_NEEDED):
+            return f"needs Go {GO_NEEDED}"
+        program = self.paths["memberlist"]
+        if reason := build("go", "build", "-o", program, ".", cwd=BENCH / "peer",
+                           GOTOOLCHAIN="local", GOFLAGS="-buildvcs=false"):
+            return reason
+        versions = json.loads(about.first_line(str(program), "version"))
+        self.versions["memberlist"] = (f"{versions['memberlist']}, built with {versions['go']}; "
+                                       f"latest release: {about.newest() or 'unknown'}")
+        return ""
+
+    def build_chitchat(self) -> str:
+        manifest = tomllib.loads(MANIFEST.read_text(encoding="utf-8"))
+        needed, cargo = manifest["package"]["rust-version"], about.first_line("cargo", "--version")
+        if version_in(cargo) < version_in(needed):
+            return f"needs Rust {needed}"
+        self.versions["chitchat"] = (f"{manifest['dependencies']['chitchat'].lstrip('=')}, "
+                                     f"built with {cargo.split(' (')[0]}")
+        return build("cargo", "build", "--quiet", "--release", "--locked", "--jobs",
+                     os.environ.get("JOBS", "default"), "--manifest-path", MANIFEST,
+                     "--target-dir", self.folder / "chitchat")
+
+    def find_serf(self) -> str:
+        if not shutil.which("serf"):
+            return "needs Serf"
+        self.versions["Serf"] = about.first_line("serf", "version")
+        return ""
+
+    def write_packet(self) -> str:
+        if self.paths["measure"].exists():
+            subprocess.run([self.paths["measure"], "packet", "--packet", self.paths["packet"]],
+                           stdout=subprocess.DEVNULL, check=True)
+        return ""

@@ -1,0 +1,156 @@
+#!/usr/bin/env python3
+"""Measures one cluster of separate processes: updates, idle cost, crashes and a frozen member.
+
+Takes `measure` or `measure_memberlist`, and prints one line of JSON. The members record the times
+of their events, and this program asks for them afterwards, so it does not delay the events.
+"""
+
+import argparse
+import contextlib
+import json
+import signal
+import statistics
+import subprocess
+import time
+
+from compare.figures import percentile
+from usage import cpu_ms_per_second, resident_mib
+
+POLL_SECONDS = 0.25
+PAUSE_SECONDS = 1.5  # for the gossip about one event to end before the next
+
+
+class RunError(Exception):
+    """Ends the run. The arguments are "failed" or "absent", and the reason."""
+
+
+class Member:
+    """A process that runs the commands of bench/ours/member_run.cc. It ends with its input."""
+
+    def __init__(self, stack: contextlib.ExitStack, command: list[str], name: str) -> None:
+        self.name = name
+        self.process = stack.enter_context(subprocess.Popen(
+            [*command, "--name", name], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0))
+        stack.callback(self.process.kill)
+        self.address, _, self.backend = self.read().partition(" ")
+
+    def read(self) -> str:
+        assert self.process.stdout
+        line = self.process.stdout.readline().decode().strip()
+        if not line:
+            raise RunError("failed", f"{self.name} has ended")
+        if line.startswith("{"):
+            raise RunError(*json.loads(line).popitem())
+        return line
+
+    def ask(self, command: str) -> str:
+        assert self.process.stdin
+        with contextlib.suppress(BrokenPipeError):  # read() reports it
+            self.process.stdin.write(f"{command}\n".encode())
+        return self.read()
+
+    def status(self) -> dict[str, int]:
+        return dict(zip(("members", "deaths", "packets", "bytes"),
+                        map(int, self.ask("status").split()), strict=True))
+
+
+class Cluster:
+    def __init__(self, stack: contextlib.ExitStack, args: argparse.Namespace) -> None:
+        self.patience: float = args.patience
+        self.stopped = 0
+        command = [args.program, "member", "--patience", str(args.patience),
+                   *(["--body", args.body] if args.body else [])]
+        self.members = [Member(stack, command, "node-0")]
+        for number in range(1, args.nodes):
+            time.sleep(1 / args.nodes)  # spreads the probes over their interval
+            self.members.append(Member(stack, command, f"node-{number}"))
+            self.members[-1].ask(f"join {self.members[0].address}")
+        self.started = time.monotonic()
+        time.sleep(2 * PAUSE_SECONDS)
+        for member in self.members[1:]:
+            if member.status()["members"] < args.nodes:  # saves the wait for a push-pull
+                member.ask(f"join {self.members[0].address}")
+
+    def total(self, counter: str) -> int:
+        return sum(member.status()[counter] for member in self.members)
+
+    def delays(self, text: str, since_ns: int, author: Member) -> list[float]:
+        """Waits until all other members have seen `text`. Returns the seconds that each took."""
+        delays = []
+        time.sleep(PAUSE_SECONDS)
+        for member in self.members:
+            if member is author:
+                continue
+            while (seen_ns := int(member.ask(f"seen {text}"))) < since_ns:
+                if (time.monotonic_ns() - since_ns) / 1e9 > self.patience:
+                    raise RunError("failed", f"no result within {self.patience:g} s")
+                time.sleep(POLL_SECONDS)
+            delays.append((seen_ns - since_ns) / 1e9)
+        return delays
+
+    def updates(self, count: int) -> dict[str, float]:
+        delays = []
+        for number in range(count):
+            author, text = self.members[number % len(self.members)], f"metadata, version {number}"
+            delays += self.delays(text, int(author.ask(f"update {text}")), author)
+        return {"change_ms_p50": 1000 * percentile(delays, 50),
+                "change_ms_p99": 1000 * percentile(delays, 99),
+                "change_ms_max": 1000 * max(delays)}
+
+    def idle(self, warm_up: float, seconds: float) -> dict[str, float]:
+        time.sleep(max(self.started + warm_up - time.monotonic(), 0))
+        pids = [member.process.pid for member in self.members]
+        before = {counter: self.total(counter) for counter in ("packets", "bytes")}
+        cpu = statistics.mean(cpu_ms_per_second(pids, seconds))
+        traffic = {f"idle_{counter}": (self.total(counter) - start) / seconds / len(pids)
+                   for counter, start in before.items()}
+        return {"idle_cpu_ms": cpu, "resident_mib": statistics.mean(map(resident_mib, pids)),
+                **traffic}
+
+    def stop_one(self, how: signal.Signals) -> float:
+        """Returns the seconds until all others have declared the member dead."""
+        victim = self.members.pop()
+        self.stopped += 1
+        since_ns = time.monotonic_ns()
+        victim.process.send_signal(how)
+        seconds = max(self.delays(victim.name, since_ns, victim))
+        time.sleep(PAUSE_SECONDS)
+        return seconds
+
+
+def measure(args: argparse.Namespace) -> dict[str, float | str]:
+    with contextlib.ExitStack() as stack:
+        cluster = Cluster(stack, args)
+        backend = cluster.members[0].backend
+        return {
+            **({"body": backend} if backend else {}),
+            **cluster.updates(args.changes),
+            **cluster.idle(args.warm_up, args.idle),
+            "kill_all_s": statistics.mean(cluster.stop_one(signal.SIGKILL)
+                                          for _ in range(args.kill)),
+            "freeze_all_s": cluster.stop_one(signal.SIGSTOP),
+            "false_positives": cluster.total("deaths") - cluster.stopped * len(cluster.members)}
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("program", help="the path of measure or measure_memberlist")
+    parser.add_argument("--body", choices=("asio", "io_uring"), help="gossipod's I/O backend")
+    parser.add_argument("--nodes", type=int, default=50)
+    parser.add_argument("--changes", type=int, default=10, help="metadata updates")
+    parser.add_argument("--warm-up", type=float, default=30,
+                        help="the least seconds from the last join to the idle window")
+    parser.add_argument("--idle", type=float, default=60, help="seconds of the idle window")
+    parser.add_argument("--kill", type=int, default=2, help="crashes")
+    parser.add_argument("--patience", type=float, default=180, help="seconds for each wait")
+    args = parser.parse_args()
+    if min(args.changes, args.kill, args.idle) <= 0 or args.nodes < args.kill + 3:
+        parser.error("needs a positive --changes, --kill and --idle, and 3 more nodes than crashes")
+    try:
+        print(json.dumps(measure(args)))
+    except RunError as error:
+        print(json.dumps(dict([error.args])))
+
+
+if __name__ == "__main__":
+    main()
