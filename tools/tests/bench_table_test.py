@@ -6,7 +6,7 @@ import sys
 import unittest
 from pathlib import Path
 
-from compare import figures, load, rows, slower, table
+from compare import figures, load, regression, rows, slower, table
 from compare.jobs import ASIO, AUTOMATIC, MEMBERLIST, SERF, URING, ZEROMQ
 
 ROOT = Path(__file__).resolve().parent.parent.parent
@@ -112,6 +112,31 @@ class Slower(unittest.TestCase):
                                 ASIO: runs(3), URING: runs(2)}}
         self.assertEqual(slower.render([shown], results),
                          "* **State**, behind chitchat, 100 ms: time (3.00×).")
+
+
+class Regression(unittest.TestCase):
+    @staticmethod
+    def change(old, new, **options):
+        return regression.change(rows.Row("burst", "x", "", **options), runs(*old), runs(*new), 0.1)
+
+    def test_ratios_are_of_pairs_of_runs(self):
+        self.assertEqual(self.change([1, 10, 4], [2, 15, 12]).cells[2], "2.00 (1.50–3.00)")
+
+    def test_the_direction_depends_on_the_row(self):
+        for old, new, more, verdict in (([1], [2], False, regression.WORSE),
+                                        ([1], [2], True, regression.BETTER),
+                                        ([2], [1], False, regression.BETTER),
+                                        ([2], [1], True, regression.WORSE)):
+            self.assertEqual(self.change(old, new, more=more).verdict, verdict)
+
+    def test_noise_and_small_changes_have_no_verdict(self):
+        self.assertEqual(self.change([1, 1, 1], [2, 2, 0.9]).verdict, "")
+        self.assertEqual(self.change([1, 1, 1], [1.05, 1.05, 1.05]).verdict, "")
+
+    def test_a_new_failure_or_false_positive_is_worse(self):
+        self.assertEqual(self.change([1, 1], [1, None]).verdict, regression.WORSE)
+        self.assertEqual(self.change([0, 0], [0, 1], worst=True).verdict, regression.WORSE)
+        self.assertEqual(self.change([None], [1]).verdict, "")
 
 
 class Busy(unittest.TestCase):
