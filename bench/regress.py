@@ -57,7 +57,7 @@ def check_out(commit: str) -> Path:
 def prepare(commit: str, names: set[str]) -> Programs:
     say(f"building {commit}")
     source = check_out(commit)
-    programs = Programs(source / "build" / "bench")
+    programs = Programs(source / "build" / "bench", source)
     for name in sorted(names & TARGETS.keys()):
         if reason := build(source / "tools" / "build.sh", "bench", TARGETS[name]):
             programs.missing[name] = reason

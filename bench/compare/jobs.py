@@ -113,6 +113,9 @@ JOBS = [
     fanout(49, 100, 18),
     fanout(1, 1000, 13),
     fanout(9, 1000, 14),
+    Job("python", {f"{variant}/{AUTOMATIC}": "{python} {bench}/python_messages.py --receivers 1 "
+                   f"--seconds 3 --batch {batch}"
+                   for variant, batch in (("single", 1), ("batches", 1000))}, 8, "--seconds 0.2"),
     sustained("sustained", "--nodes 10 --rate 2000", 82),
     sustained("raised", f"--nodes 10 --rate 20000 --bandwidth {256 << 20}", 83),
     sustained("lossy", "--nodes 50 --rate 1000", 92, loss_percent=5),

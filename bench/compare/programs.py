@@ -40,16 +40,17 @@ def build(*command: str | Path, cwd: Path = BENCH, **environment: str) -> str:
 
 
 class Programs:
-    """The programs of one build folder of the preset `bench`."""
+    """The programs of one source tree and its build folder of the preset `bench`."""
 
-    def __init__(self, folder: Path) -> None:
-        self.folder = folder.resolve()
+    def __init__(self, folder: Path, source: Path = BENCH.parent) -> None:
+        self.folder, self.source = folder.resolve(), source
         tools = self.folder / "bench" / "bin"
         self.paths = {
             "bench": BENCH, "measure": tools / "measure", "fanout": tools / "fanout",
             "agent": self.folder / "bin" / "gossipod", "packet": self.folder / "bench" / "packet",
             "memberlist": tools / "measure_memberlist",
             "chitchat": self.folder / "chitchat" / "release" / "measure_chitchat",
+            "python": self.folder / "venv" / "bin" / "python",
             "serf": Path(shutil.which("serf") or "serf")}
         self.versions: dict[str, str] = {}
         self.missing: dict[str, str] = {}  # the reason, by name
@@ -57,7 +58,8 @@ class Programs:
     def prepare(self, names: Iterable[str]) -> None:
         """Builds what CMake does not, and notes what cannot be had."""
         steps = {"memberlist": self.build_memberlist, "chitchat": self.build_chitchat,
-                 "serf": self.find_serf, "packet": self.write_packet}
+                 "python": self.install_package, "serf": self.find_serf,
+                 "packet": self.write_packet}
         for name in sorted(names):
             reason = steps[name]() if name in steps else ""
             if reason or not self.paths[name].exists():
@@ -92,6 +94,13 @@ class Programs:
         return build("cargo", "build", "--quiet", "--release", "--locked", "--jobs",
                      os.environ.get("JOBS", "default"), "--manifest-path", MANIFEST,
                      "--target-dir", self.folder / "chitchat")
+
+    def install_package(self) -> str:
+        """Installs the Python package as a user does, into a virtual environment."""
+        jobs = {"CMAKE_BUILD_PARALLEL_LEVEL": os.environ["JOBS"]} if "JOBS" in os.environ else {}
+        return (build(sys.executable, "-m", "venv", "--clear", self.folder / "venv") or
+                build(self.paths["python"], "-m", "pip", "install", "--quiet",
+                      "--disable-pip-version-check", self.source, cwd=self.source, **jobs))
 
     def find_serf(self) -> str:
         if not shutil.which("serf"):

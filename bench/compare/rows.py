@@ -82,6 +82,9 @@ TABLES = (
         Row("fanout_9_100", "cpu_us_per_delivery", "9 receivers: CPU per delivery (µs)"),
         Row("fanout_9_100", "peak_kib", "9 receivers: sender's peak memory (KiB)"),
         Row("fanout_1_100", "delivered_percent", "`send`: delivered (%)", True, "send"))),
+    Table("python", "Python, messages per second", (
+        rate("python", "1 receiver, single calls", "single"),
+        rate("python", "1 receiver, batches of 1,000", "batches"))),
     sustained("sustained", "10 nodes, 2,000 per second",
               Row("sustained", "cpu_cores", "CPU, all nodes (cores)"),
               Row("sustained", "bytes_per_byte", "Bytes sent per byte delivered")),
