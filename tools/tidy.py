@@ -96,6 +96,7 @@ PUBLIC_ONLY = {
 THIRD_PARTY = {
     "openssl/": ("src/envelope/cipher.", "src/app/agent/api/keys.cc", "tests/"),
     "zlib.h": ("src/envelope/",),
+    "zmq.h": ("bench/fanout/zeromq_transport.cc",),
     "re2/": ("src/serf/pattern.cc",),
     "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),

@@ -1,11 +1,11 @@
 // fanout: one thread sends random messages as fast as it may, and each receiver is a process that
 // counts them. The time runs until the last receiver has the last message. Prints one line of JSON.
-#include <signal.h>
 #include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <csignal>
 #include <cstdio>
 #include <cstdlib>
 #include <ctime>
