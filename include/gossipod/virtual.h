@@ -44,6 +44,13 @@ struct VirtualTally {
   std::uint64_t lost = 0;        // by the conditions, or by a cut
   std::uint64_t unclaimed = 0;   // nobody at that endpoint
   std::uint64_t overflowed = 0;  // the receiver did not keep up: LinkOptions::socket_buffer_bytes
+  std::uint64_t congested = 0;   // the queue of a VirtualBottleneck was full
+};
+
+// A link of limited rate, with a queue that drops what does not fit. It applies to datagrams only.
+struct VirtualBottleneck {
+  std::uint64_t bytes_per_second = 0;  // 0: unlimited
+  std::size_t queue_bytes = 0;
 };
 
 // What a middlebox does with the packets of a TCP connection that it has forgotten.
@@ -143,6 +150,9 @@ class GOSSIPOD_EXPORT VirtualLoop final : public Loop {
   // Everything to and from the member takes 87 to 100 % of `one_way` longer, as on a congested
   // link.
   void set_delay(const Endpoint& member, Duration one_way);
+  // The member's datagrams pass these links. Each counts 42 bytes more, for its headers.
+  void set_bottlenecks(const Endpoint& member, const VirtualBottleneck& outgoing,
+                       const VirtualBottleneck& incoming = {});
 
   // --- What happened
   // A hash over everything delivered so far, datagrams and streams: when, from whom, to whom, what.

@@ -139,6 +139,11 @@ std::size_t VirtualLinks::send(LinkRef link, std::span<const TxDatagram> batch) 
 }
 
 void VirtualLinks::launch(const Endpoint& from, const Endpoint& to, Bytes bytes) {
+  const auto passed = bottlenecks_.pass(network_.now(), from, to, bytes.size());
+  if (!passed) {
+    ++tally_.congested;
+    return;
+  }
   const std::uint32_t index = packets_.acquire();
   Packet& packet = packets_[index];
   packet.from = network_.conditions().outside_of(from);
@@ -146,7 +151,7 @@ void VirtualLinks::launch(const Endpoint& from, const Endpoint& to, Bytes bytes)
   packet.bytes.assign(bytes.begin(), bytes.end());
   network_.conditions().flip(packet.bytes);
   packet.next = VirtualPort::none;
-  VirtualEvent event{.at = network_.now() + network_.conditions().latency(from, to),
+  VirtualEvent event{.at = *passed + network_.conditions().latency(from, to),
                      .kind = VirtualEvent::Kind::packet};
   event.index = index;
   network_.schedule(event);

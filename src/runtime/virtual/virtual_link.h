@@ -17,6 +17,7 @@
 #include <vector>
 
 #include "base/slots.h"
+#include "runtime/virtual/bottlenecks.h"
 #include "runtime/virtual/endpoint_hash.h"
 #include "runtime/virtual/virtual_network.h"
 
@@ -59,6 +60,7 @@ class VirtualLinks {
   [[nodiscard]] std::optional<LinkRef> bound_to(const Endpoint& endpoint) const;
   [[nodiscard]] std::optional<LinkRef> of(const Sink& sink) const;
   [[nodiscard]] const VirtualTally& tally() const { return tally_; }
+  [[nodiscard]] Bottlenecks& bottlenecks() { return bottlenecks_; }
 
   // --- From the network
   void arrive(std::uint32_t packet);
@@ -81,6 +83,7 @@ class VirtualLinks {
   VirtualNetwork& network_;
   std::size_t turn_quota_;
   VirtualTally tally_;
+  Bottlenecks bottlenecks_;
 
   Slots<std::unique_ptr<VirtualPort>> ports_;  // by slot
   std::unordered_map<Endpoint, LinkRef, EndpointHash> bound_;

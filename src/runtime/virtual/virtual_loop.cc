@@ -224,6 +224,11 @@ void VirtualLoop::set_delay(const Endpoint& member, Duration one_way) {
   impl_->network->conditions().set_delay(member, one_way);
 }
 
+void VirtualLoop::set_bottlenecks(const Endpoint& member, const VirtualBottleneck& outgoing,
+                                  const VirtualBottleneck& incoming) {
+  impl_->network->links().bottlenecks().set(member, outgoing, incoming);
+}
+
 std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
 const VirtualTally& VirtualLoop::tally() const { return impl_->network->links().tally(); }
 VirtualKeptStreams VirtualLoop::kept_streams(const Endpoint& member) const {
