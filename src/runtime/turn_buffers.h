@@ -20,7 +20,7 @@ namespace gossipod::runtime {
 class TurnBuffers {
  public:
   // Packets handed to the link in one call; a busier turn makes several calls.
-  static constexpr std::size_t frames = 32;
+  static constexpr std::size_t frames = 48;
 
   TurnBuffers() { batch_.reserve(frames); }
   TurnBuffers(const TurnBuffers&) = delete;

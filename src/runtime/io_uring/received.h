@@ -27,6 +27,7 @@ class ReceivedDatagrams {
     Endpoint from;
     std::optional<timespec> stamp;  // the kernel's, by the wall clock
     MutableBytes bytes;
+    std::size_t segment_bytes = 0;  // see SegmentSplitter
     bool truncated = false;
     std::uint16_t next = none;
   };

@@ -26,7 +26,7 @@ bool no_room(int error) { return error == EAGAIN || error == ENOBUFS || error ==
 
 struct RingLink::Single {
   sockaddr_storage from{};
-  alignas(cmsghdr) std::array<std::uint8_t, CMSG_SPACE(sizeof(timespec))> control{};
+  alignas(cmsghdr) std::array<std::uint8_t, received_control_bytes> control{};
   iovec piece{};
   msghdr header{};
 };
@@ -116,24 +116,28 @@ bool RingLink::take_datagrams(TimePoint now) {
   ReceivedDatagrams& received = loop.received();
   std::array<RxDatagram, batch_max> batch;
   std::array<std::uint16_t, batch_max> buffers;
-  taken_ = std::min(waiting_.size, limits::datagrams_a_turn);
-  if (taken_ == 0 && stopped_ && !in_flight(receive)) return take_directly(now);
-  // One that came alone may have others behind it.
-  const bool all = taken_ == waiting_.size && !stopped_ && (!single_ || taken_ == 0);
-  std::size_t left = taken_;
-  while (left > 0 && sink() != nullptr) {
-    const std::size_t count = std::min(left, batch_max);
-    left -= count;
+  std::array<std::size_t, batch_max> segment_bytes;
+  taken_ = 0;
+  if (waiting_.size == 0 && stopped_ && !in_flight(receive))
+    return quota() > 0 && take_directly(now);
+  while (waiting_.size > 0 && quota() > 0 && sink() != nullptr) {
     const ArrivalClock& clock = read_arrival_clock();
-    for (std::size_t i = 0; i < count; ++i) {
+    std::size_t count = 0;
+    std::size_t datagrams = 0;
+    for (; count < batch_max && waiting_.size > 0 && datagrams < quota(); ++count) {
       const ReceivedDatagrams::Item& item = received.front(waiting_);
-      batch[i] = {{item.from, clock.arrival(item.stamp, now), false}, item.bytes, item.truncated};
-      buffers[i] = received.pop(waiting_);
+      batch[count] = {
+          {item.from, clock.arrival(item.stamp, now), false}, item.bytes, item.truncated};
+      segment_bytes[count] = item.segment_bytes;
+      datagrams += SegmentSplitter::count(item.bytes.size(), item.segment_bytes);
+      buffers[count] = received.pop(waiting_);
     }
-    sink()->on_packets(now, std::span{batch}.first(count));
+    taken_ += count;
+    deliver(now, std::span{batch}.first(count), std::span{segment_bytes}.first(count));
     for (std::size_t i = 0; i < count; ++i) received.give_back(buffers[i]);
   }
-  return all;
+  // One that came alone may have others behind it.
+  return waiting_.size == 0 && !stopped_ && (!single_ || taken_ == 0);
 }
 
 // Others have had all buffers. Among thousands of links it may be so in every turn.
@@ -141,7 +145,7 @@ bool RingLink::take_directly(TimePoint now) {
   Datagrams& spare = ring_loop().datagrams();
   const auto batch = receive_batch(spare, now);
   errors_ += spare.take_errors();
-  if (!batch.empty() && sink() != nullptr) sink()->on_packets(now, batch);
+  deliver(now, batch, spare.segment_bytes(batch.size()));
   return batch.size() < Datagrams::batch;
 }
 
@@ -250,10 +254,21 @@ void RingLink::ask_for_connections() {
 std::size_t RingLink::send(std::span<const TxDatagram> batch) {
   if (!attached()) return 0;
   if (batch.empty()) ring_loop().ring().submit();  // what was sent before is to leave now
+  if (sockets().segmentation.finds_unit(batch)) return send_directly(batch);
+  sockets().segmentation.on_sent(batch.size());
   for (std::size_t i = 0; i < batch.size(); ++i) {
     if (!send_one(batch[i])) return i;
   }
   return batch.size();
+}
+
+// A system call of its own costs less than a copy of so many bytes, and shows a refusal at once.
+std::size_t RingLink::send_directly(std::span<const TxDatagram> batch) {
+  if (!ring_loop().ring().empty()) ring_loop().ring().submit();  // keeps the order
+  Datagrams& datagrams = ring_loop().datagrams();
+  const std::size_t taken = datagrams.send(sockets(), batch);
+  if (const auto refusal = datagrams.take_refusal()) refusal_ = refusal;
+  return taken;
 }
 
 // In line for the submission that the next turn begins with. The kernel sends it within that call,

@@ -51,6 +51,7 @@ class RingLink final : public SocketLink, public RingUser {
   [[nodiscard]] std::shared_ptr<RingUser> itself() override;
 
   void on_received(int result, unsigned flags);
+  std::size_t send_directly(std::span<const TxDatagram> batch);
   bool send_one(const TxDatagram& datagram);
   void ask_for_datagrams();
   void ask_for_connections();
@@ -65,7 +66,7 @@ class RingLink final : public SocketLink, public RingUser {
   bool registered_ = false;         // the datagram socket, under our slot's number
   bool stopped_ = false;            // not read for now: there may be more in the socket
   bool cancelled_ = false;          // the request for datagrams, on its way back
-  std::size_t taken_ = 0;           // datagrams, in the last turn
+  std::size_t taken_ = 0;           // buffers, in the last turn
   unsigned failures_ = 0;           // of receiving, in a row
   std::uint64_t stalls_ = 0;        // to be told
   std::uint64_t refused_ = 0;       // to be told

@@ -19,6 +19,13 @@
 #define GOSSIPOD_HAS_BATCHES  // recvmmsg(), sendmmsg()
 #endif
 
+#if __has_include(<netinet/udp.h>)
+#include <netinet/udp.h>
+#endif
+#if defined(UDP_SEGMENT) && defined(UDP_GRO)
+#define GOSSIPOD_HAS_SEGMENTS  // UDP segmentation and receive offload
+#endif
+
 #if defined(SO_TIMESTAMPNS)
 #define GOSSIPOD_HAS_TIMESTAMPNS  // Linux: nanosecond timestamps
 #elif defined(SO_TS_CLOCK)

@@ -63,7 +63,7 @@ void ReactorLink::turn_now() {
 bool ReactorLink::take_datagrams(TimePoint now) {
   datagrams_.ready = false;
   failing_ = false;
-  for (std::size_t taken = 0; taken < limits::datagrams_a_turn; taken += Datagrams::batch) {
+  while (quota() > 0) {
     Datagrams& datagrams = engine_.datagrams();
     const auto batch = receive_batch(datagrams, now);
     if (const auto times = datagrams.take_errors(); times > 0) {
@@ -71,7 +71,7 @@ bool ReactorLink::take_datagrams(TimePoint now) {
     }
     failing_ = datagrams.gave_up();
     if (failing_) call_again(now + pause_after_failures);
-    if (!batch.empty()) sink()->on_packets(now, batch);
+    deliver(now, batch, datagrams.segment_bytes(batch.size()));
     if (batch.size() < Datagrams::batch || sink() == nullptr) return true;
   }
   return false;
@@ -92,7 +92,7 @@ void ReactorLink::wait() {
 std::size_t ReactorLink::send(std::span<const TxDatagram> batch) {
   if (!attached()) return 0;
   Datagrams& datagrams = engine_.datagrams();
-  const std::size_t taken = datagrams.send(sockets().datagrams.get(), sockets().family, batch);
+  const std::size_t taken = datagrams.send(sockets(), batch);
   if (const auto refusal = datagrams.take_refusal()) {
     sink()->on_send_failed(engine_.now(), refusal->to, send_error(refusal->number));
   }

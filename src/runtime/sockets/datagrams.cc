@@ -27,7 +27,7 @@ std::span<RxDatagram> Datagrams::receive(int descriptor) {
     header.msg_iov = &pieces_[i];
     header.msg_iovlen = 1;
     header.msg_control = &controls_[i];
-    header.msg_controllen = stamp_bytes;
+    header.msg_controllen = received_control_bytes;
   }
   int count = -1;
   int tries = 0;
@@ -47,56 +47,61 @@ std::span<RxDatagram> Datagrams::receive(int descriptor) {
     received_[i].bytes = {static_cast<std::uint8_t*>(pieces_[i].iov_base),
                           static_cast<std::size_t>(headers_[i].msg_len)};
     received_[i].truncated = (header.msg_flags & MSG_TRUNC) != 0;
+    segment_bytes_[i] = segment_size_of(header);
   }
   return std::span{received_}.first(taken);
 }
 
-std::size_t Datagrams::send(int descriptor, int family, std::span<const TxDatagram> datagrams) {
-  std::size_t sent = 0;
-  bool full = false;
-  while (sent < datagrams.size() && !full) {
-    const std::size_t some = std::min(batch, datagrams.size() - sent);
-    sent += send_batch(descriptor, family, datagrams.subspan(sent, some), full);
-  }
-  return sent;
-}
-
-std::size_t Datagrams::send_batch(int descriptor, int family, std::span<const TxDatagram> datagrams,
-                                  bool& full) {
-  for (std::size_t i = 0; i < datagrams.size(); ++i) {
-    const Bytes bytes = datagrams[i].bytes;
-    pieces_[i] = {const_cast<std::uint8_t*>(bytes.data()), bytes.size()};
-    msghdr& header = headers_[i].msg_hdr;
-    header = {};
-    // No length for an address that this socket cannot reach: the kernel refuses that one only.
-    header.msg_namelen = to_sockaddr(datagrams[i].to.endpoint, family, addresses_[i]);
-    header.msg_name = &addresses_[i];
-    header.msg_iov = &pieces_[i];
-    header.msg_iovlen = 1;
-  }
+std::size_t Datagrams::send(Sockets& sockets, std::span<const TxDatagram> datagrams) {
   std::size_t sent = 0;
   int errors = 0;
   while (sent < datagrams.size()) {
-    const int count =
-        send_messages(descriptor, std::span{headers_}.first(datagrams.size()).subspan(sent));
+    const std::span<BatchHeader> headers = prepare(sockets, datagrams.subspan(sent));
+    const int count = send_messages(sockets.datagrams.get(), headers);
     if (count > 0) {
-      sent += static_cast<std::size_t>(count);
+      for (const BatchHeader& header : headers.first(static_cast<std::size_t>(count))) {
+        sent += static_cast<std::size_t>(header.msg_hdr.msg_iovlen);
+      }
+      sockets.segmentation.on_sent(static_cast<std::size_t>(count));
       errors = 0;
       continue;
     }
     if (errno == EAGAIN || errno == EWOULDBLOCK || errno == ENOBUFS || errno == ENOMEM) {
       refusal_ = {datagrams[sent].to.endpoint, errno};
-      full = true;
       break;
     }
     // ECONNREFUSED and its like tell of an earlier datagram, once: the second error is this one's.
     const bool retry = errno == EINTR || ++errors < 2;
     if (retry) continue;
-    refusal_ = {datagrams[sent].to.endpoint, errno};
-    ++sent;
     errors = 0;
+    if (headers.front().msg_hdr.msg_iovlen > 1) {
+      sockets.segmentation.on_refused();
+    } else {
+      refusal_ = {datagrams[sent++].to.endpoint, errno};
+    }
   }
   return sent;
+}
+
+std::span<BatchHeader> Datagrams::prepare(const Sockets& sockets,
+                                          std::span<const TxDatagram> datagrams) {
+  datagrams = datagrams.first(std::min(datagrams.size(), pieces_.size()));
+  std::size_t count = 0;
+  for (std::size_t at = 0; at < datagrams.size() && count < batch; ++count) {
+    const std::size_t length = sockets.segmentation.unit_length(datagrams.subspan(at));
+    msghdr& header = headers_[count].msg_hdr;
+    header = {};
+    // No length for an address that this socket cannot reach: the kernel refuses that one only.
+    header.msg_namelen = to_sockaddr(datagrams[at].to.endpoint, sockets.family, addresses_[count]);
+    header.msg_name = &addresses_[count];
+    header.msg_iov = &pieces_[at];
+    header.msg_iovlen = static_cast<std::uint8_t>(length);
+    if (length > 1) set_segment_size(header, segment_controls_[count], datagrams[at].bytes.size());
+    for (const TxDatagram& datagram : datagrams.subspan(at, length)) {
+      pieces_[at++] = {const_cast<std::uint8_t*>(datagram.bytes.data()), datagram.bytes.size()};
+    }
+  }
+  return std::span{headers_}.first(count);
 }
 
 }  // namespace gossipod::runtime

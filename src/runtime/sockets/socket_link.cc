@@ -54,6 +54,13 @@ std::span<RxDatagram> SocketLink::receive_batch(Datagrams& datagrams, TimePoint 
   return batch;
 }
 
+void SocketLink::deliver(TimePoint now, std::span<RxDatagram> messages,
+                         std::span<const std::size_t> segment_bytes) {
+  splitter_.add(messages, segment_bytes, [&](std::span<RxDatagram> batch) {
+    if (sink_ != nullptr) sink_->on_packets(now, batch);
+  });
+}
+
 void SocketLink::detach() {
   if (loop_ == nullptr) return;
   // Kept streams end with a FIN, as when the process ends: peers take a reset for a network fault.
@@ -84,7 +91,9 @@ void SocketLink::turn(TimePoint now) {
   turn_requested_ = false;
   again_ = never;
   const bool judging = sink_->next_deadline() <= now;
-  const bool drained = take_datagrams(now);
+  splitter_.begin_iteration([&](std::span<RxDatagram> batch) { sink_->on_packets(now, batch); });
+  const bool drained = sink_ != nullptr && take_datagrams(now) && !splitter_.has_left_over();
+  if (splitter_.has_left_over()) request_turn();
   if (sink_ != nullptr) take_connections(now);
   // The answer that a deadline waits for may lie on a stream.
   if (sink_ != nullptr && judging && streams_.size() > kept_) {

@@ -23,6 +23,7 @@
 
 #include "runtime/sockets/arrival_time.h"
 #include "runtime/sockets/datagrams.h"
+#include "runtime/sockets/segment_splitter.h"
 #include "runtime/sockets/socket_stream.h"
 #include "runtime/sockets/sockets.h"
 #include "runtime/sockets/turnable.h"
@@ -84,6 +85,11 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   [[nodiscard]] const ArrivalClock& read_arrival_clock();
   // At most a batch, with their times of arrival.
   [[nodiscard]] std::span<RxDatagram> receive_batch(Datagrams& datagrams, TimePoint now);
+  // Passes them to the sink, as far as the quota allows. The rest follow in the next turn.
+  void deliver(TimePoint now, std::span<RxDatagram> messages,
+               std::span<const std::size_t> segment_bytes);
+  // The datagrams that this turn may still deliver.
+  [[nodiscard]] std::size_t quota() const { return splitter_.quota(); }
   [[nodiscard]] Sockets& sockets() { return sockets_; }
 
  private:
@@ -108,6 +114,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   Sink* sink_;
   std::uint32_t slot_;
   Sockets sockets_;
+  SegmentSplitter splitter_;
   bool in_turn_ = false;
   bool turn_requested_ = false;
   TimePoint last_turn_;

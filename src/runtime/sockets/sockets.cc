@@ -12,6 +12,7 @@
 
 #include "runtime/posix/arrival_stamps.h"
 #include "runtime/posix/new_socket.h"
+#include "runtime/posix/segments.h"
 #include "runtime/sockets/address.h"
 
 namespace gossipod::runtime {
@@ -66,8 +67,9 @@ Result<Sockets> try_once(const LinkOptions& options) {
   if (!datagrams) return datagrams.error();
   ask_for_buffer(datagrams->get(), options.socket_buffer_bytes);
   ask_for_stamps(datagrams->get());
+  const Segmentation segmentation{enable_segments(datagrams->get())};
   const int family = local.is_v4() ? AF_INET : AF_INET6;
-  return Sockets{std::move(*datagrams), std::move(*listener), local, family};
+  return Sockets{std::move(*datagrams), std::move(*listener), local, family, segmentation};
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <gossipod/loop.h>
 
 #include "runtime/sockets/fd.h"
+#include "runtime/sockets/segmentation.h"
 
 namespace gossipod::runtime {
 
@@ -14,6 +15,7 @@ struct Sockets {
   Fd listener;
   Endpoint local;
   int family = 0;
+  Segmentation segmentation{};
 };
 
 // Connections that wait to be accepted, at most.

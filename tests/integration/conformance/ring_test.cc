@@ -77,7 +77,10 @@ TEST_F(Rings, MoreCompletionsThanTheQueueHoldsAreCountedAndNotLost) {
   std::vector<std::unique_ptr<Node>> nodes;
   for (int i = 0; i < 30; ++i) nodes.push_back(node());
   for (int round = 0; round < 3; ++round) {
-    for (const auto& to : nodes) send(*nodes[0], *to, 20);
+    // One by one, because the kernel would combine a batch into one completion.
+    for (const auto& to : nodes) {
+      for (int i = 0; i < 20; ++i) send(*nodes[0], *to, 1);
+    }
   }
   EXPECT_TRUE(until([&] {
     return std::ranges::all_of(nodes, [](const auto& n) { return n->sink.packets.size() == 60; });

@@ -1,6 +1,7 @@
 # Sessions are played by doubles here, so nothing above base is linked.
 set(sources deadline_heap_test.cc driver_test.cc entropy_test.cc reactor/alarm_clock_test.cc
-            reactor/handler_memory_test.cc sockets/lingerers_test.cc sockets/sleep_test.cc)
+            reactor/handler_memory_test.cc sockets/lingerers_test.cc sockets/segmentation_test.cc
+            sockets/sleep_test.cc)
 if(GOSSIPOD_WITH_ASIO)
   list(APPEND sources sockets/arrival_age_test.cc reactor/asio_face_test.cc steady_state_test.cc)
 endif()
@@ -26,7 +27,8 @@ foreach(way own plain)
             ${runtime}/posix/arrival_stamps.cc ${runtime}/posix/batches.cc
             ${runtime}/posix/netlink_routes.cc ${runtime}/posix/new_socket.cc
             ${runtime}/posix/plain_routes.cc ${runtime}/posix/random_bytes.cc
-            ${runtime}/posix/ready_flag.cc ${runtime}/posix/sleep_time.cc
+            ${runtime}/posix/ready_flag.cc ${runtime}/posix/segments.cc
+            ${runtime}/posix/sleep_time.cc
             ${runtime}/posix/fork_guard.cc ${runtime}/posix/wipe_on_fork.cc
     LABELS unit)
 endforeach()

@@ -155,10 +155,10 @@ TEST_F(DriverTest, UnlessToldToJudgeAnyway) {
 
 TEST_F(DriverTest, LargeTurnsGoOutInSeveralBatches) {
   driver.join(session, link, packet_bytes);
-  session.packets_left = 70;
-  EXPECT_EQ(turn(now), (Log{"send 32", "send 32", "send 6", "publish"}));
-  EXPECT_EQ(counters[Counter::packets_sent], 70u);
-  EXPECT_EQ(counters[Counter::packets_sent_bytes], 700u);
+  session.packets_left = 100;
+  EXPECT_EQ(turn(now), (Log{"send 48", "send 48", "send 4", "publish"}));
+  EXPECT_EQ(counters[Counter::packets_sent], 100u);
+  EXPECT_EQ(counters[Counter::packets_sent_bytes], 1000u);
   EXPECT_EQ(counters[Counter::packets_not_sent], 0u);
   session.packets_left = 32;
   EXPECT_EQ(turn(now), (Log{"send 32", "publish"}));
