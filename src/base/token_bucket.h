@@ -37,6 +37,10 @@ class TokenBucket {
   }
   // True unless it is overdrawn. With this test, an item larger than the bucket still passes.
   [[nodiscard]] bool allows(TimePoint now) const { return now >= empty_at_; }
+  [[nodiscard]] std::uint64_t tokens(TimePoint now) const {
+    const auto earned = static_cast<double>((now - empty_at(now)).count());
+    return earned > 0 ? static_cast<std::uint64_t>(earned / nanoseconds_per_token_) : 0;
+  }
   [[nodiscard]] TimePoint allows_from() const { return empty_at_; }
 
  private:

@@ -36,12 +36,15 @@ static_assert(packed_max(incompressible_max) * 8 / 9 - 2 == 6);
 // can fetch what they are about in the meantime.
 constexpr std::size_t messages_ahead = 16;
 
+constexpr std::size_t nonces_at_once = 48;  // a system call costs more than its bytes
+
 constexpr std::size_t bulk_bytes_min = 128;
 constexpr std::uint8_t bulk_skipped = 7;
 
 }  // namespace
 
 void PacketPath::open(const RxDatagram& datagram) {
+  discard_nonces();
   received_ = datagram.bytes;
   if (const std::optional<Bytes> plain = unwrap(datagram)) {
     if (envelope_.must_be_sealed()) decrypted_ = datagram.bytes;
@@ -95,17 +98,38 @@ TxDatagram PacketPath::seal(MutableBytes frame, const swim::Transmit& transmit) 
   GOSSIPOD_ASSERT(transmit.bytes > 0 && transmit.bytes <= room_bytes);
   const MutableBytes all = envelope_.room(frame);
   const MutableBytes packet = all.first(std::min(all.size(), room_bytes + limits::crc_bytes));
-  const std::size_t size = compress(packet.first(mark_announced(packet, transmit.bytes)));
-  const bool crc = transmit.wants_crc && size <= room_bytes;
+  const std::size_t plain_size = mark_announced(packet, transmit.bytes);
+  const std::size_t size = transmit.in_run ? plain_size : compress(packet.first(plain_size));
+  // Encryption detects damage too.
+  const bool crc =
+      transmit.wants_crc && size <= room_bytes && !(transmit.in_run && envelope_.seals());
   envelope::Nonce nonce{};
   if (envelope_.seals()) {
-    GOSSIPOD_ASSERT(entropy_ != nullptr);
-    entropy_->fill(nonce);
-    wipe(packet.subspan(size));  // plaintext that compression left behind
-    wipe(scratch_.packed);
+    nonce = draw_nonce(transmit.in_run);
+    if (!transmit.in_run) {
+      wipe(packet.subspan(size));  // plaintext that compression left behind
+      wipe(scratch_.packed);
+    }
     reporter_.count(Counter::seals);
   }
   return {.to = transmit.to, .bytes = envelope_.wrap(frame, size, crc, nonce)};
+}
+
+envelope::Nonce PacketPath::draw_nonce(bool more_follow) {
+  GOSSIPOD_ASSERT(entropy_ != nullptr);
+  envelope::Nonce nonce{};
+  std::vector<std::uint8_t>& drawn = scratch_.nonces;
+  if (!more_follow) {
+    entropy_->fill(nonce);
+    return nonce;
+  }
+  if (drawn.empty()) {
+    drawn.resize(nonces_at_once * nonce.size());
+    entropy_->fill(drawn);
+  }
+  std::ranges::copy(std::span{drawn}.last(nonce.size()), nonce.begin());
+  drawn.resize(drawn.size() - nonce.size());
+  return nonce;
 }
 
 std::size_t PacketPath::mark_announced(MutableBytes packet, std::size_t size) {

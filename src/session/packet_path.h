@@ -44,8 +44,11 @@ class PacketPath {
   // --- Out: the machine writes into room(), then seal
   [[nodiscard]] MutableBytes room(MutableBytes frame) const;
   [[nodiscard]] TxDatagram seal(MutableBytes frame, const swim::Transmit& transmit);
+  // Two copies of a virtual machine's snapshot must not use them for different packets.
+  void discard_nonces() { scratch_.nonces.clear(); }
 
  private:
+  [[nodiscard]] envelope::Nonce draw_nonce(bool more_follow);
   // The plain packet, inside the datagram or the scratch; or nothing, counted.
   [[nodiscard]] std::optional<Bytes> unwrap(const RxDatagram& datagram);
   // Adds the short trailer to the packet that follows an announcement of this node's name, and

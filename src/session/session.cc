@@ -62,6 +62,8 @@ TxDatagram SessionCore::seal_packet(MutableBytes frame, const swim::Transmit& tr
   return parts_->packets.seal(frame, transmit);
 }
 
+void SessionCore::end_packets() { parts_->packets.discard_nonces(); }
+
 // --- Streams
 
 StreamNews SessionCore::on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) {

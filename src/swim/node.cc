@@ -538,6 +538,17 @@ Result<void> Node::try_broadcast(TimePoint now, Bytes payload) {
   return parts_->broadcasts.broadcast(now, payload);
 }
 
+std::size_t Node::multicast_credit(TimePoint now) { return parts_->broadcasts.credit(now); }
+
+void Node::broadcast_admitted(TimePoint now, TimePoint admitted_at, Bytes payload) {
+  parts_->gossip.on_input(now);
+  parts_->broadcasts.broadcast_admitted(now, admitted_at, payload);
+}
+
+void Node::slow_down_senders(TimePoint now) { parts_->broadcasts.slow_down_senders(now); }
+
+std::size_t Node::max_datagram_bytes() const { return parts_->user_messages.max_bytes(); }
+
 std::size_t Node::max_broadcast_bytes() const { return parts_->broadcasts.max_bytes(); }
 
 bool Node::uses_multicast() const { return parts_->broadcasts.uses_multicast(); }

@@ -61,7 +61,8 @@ inline constexpr auto fields_of<Nack> =
                field("A", &Nack::age, Presence::extension),
                field("I", &Nack::message_id, Presence::extension),
                field("N", &Nack::sender_name, Presence::extension),
-               field("O", &Nack::announced, Presence::extension)};
+               field("O", &Nack::announced, Presence::extension),
+               field("L", &Nack::lost_frames, Presence::extension)};
 
 // A nack that is none, and so has no sequence number.
 struct BroadcastMark {

@@ -20,6 +20,9 @@ constexpr std::uint8_t piece_content = 3, piece_has_lifetime = 4, piece_is_fragm
 constexpr auto placeholder_flags = static_cast<std::uint8_t>(Content::expired);
 constexpr std::uint8_t flags_max = 0x7f;
 constexpr std::uint64_t piece_step_max = UINT32_MAX;
+constexpr std::uint8_t small_max = 0x7f, uint8 = 0xcc, uint16 = 0xcd, bin8 = 0xc4,
+                       bin16 = 0xc5;             // msgpack
+constexpr std::size_t plain_head_bytes_max = 8;  // flags, step, age and the length of the bytes
 
 // A nack with the single field "F", up to the 16-bit length of its value.
 constexpr std::array<std::uint8_t, 7> nack_prefix{
@@ -63,7 +66,7 @@ DataFrame read_data_frame(Reader& in, Bytes bytes) {
   if (!in.ok()) return frame;
   frame.pieces = bytes.subspan(in.consumed());
   MessagePieces pieces{frame};
-  while (pieces.next()) {
+  for (MessagePiece piece; pieces.next(piece);) {
   }
   if (!pieces.ok()) in.reject();
   return frame;
@@ -141,9 +144,32 @@ std::optional<Frame> decode_frame(Bytes frame) {
   return in.ok() ? decoded : std::nullopt;
 }
 
-std::optional<MessagePiece> MessagePieces::next() {
-  if (!in_.ok() || in_.consumed() == size_) return std::nullopt;
-  MessagePiece piece;
+// Nearly every piece of a stream is a whole message that is less than a minute old.
+inline bool MessagePieces::read_plain(MessagePiece& piece) {
+  const Bytes rest = in_.rest();
+  if (rest.size() < plain_head_bytes_max || rest[0] > static_cast<std::uint8_t>(Content::layer) ||
+      rest[1] > small_max || (rest[2] > small_max && rest[2] != uint8 && rest[2] != uint16)) {
+    return false;
+  }
+  std::size_t at = 3;
+  const auto read_number = [&](bool is_wide) {
+    const std::uint32_t first = rest[at++];
+    return is_wide ? first << 8U | rest[at++] : first;
+  };
+  const std::uint32_t age_ms = rest[2] <= small_max ? rest[2] : read_number(rest[2] == uint16);
+  const std::uint8_t form = rest[at++];
+  const std::uint32_t size = read_number(form == bin16);
+  if ((form != bin8 && form != bin16) || size > rest.size() - at) return false;
+  previous_ += rest[1];
+  piece = {previous_, static_cast<Content>(rest[0]), age_ms, 0, size, 0, rest.subspan(at, size)};
+  in_.advance(at + size);
+  return true;
+}
+
+bool MessagePieces::next(MessagePiece& piece) {
+  if (!in_.ok() || in_.consumed() == size_) return false;
+  if (read_plain(piece)) return true;
+  piece = {};
   const std::uint64_t flags = in_.unsigned_integer(flags_max);
   piece.content = static_cast<Content>(flags & piece_content);
   previous_ += in_.unsigned_integer(piece_step_max);
@@ -160,7 +186,7 @@ std::optional<MessagePiece> MessagePieces::next() {
   if (piece.content > Content::expired || piece.bytes.size() > piece.size - piece.offset) {
     in_.reject();
   }
-  return in_.ok() ? std::optional{piece} : std::nullopt;
+  return in_.ok();
 }
 
 FrameWriter::FrameWriter(MutableBytes out, const std::optional<Endpoint>& relay_to)
@@ -187,11 +213,14 @@ void FrameWriter::write(const AckFrame& frame) {
   out_.unsigned_integer(frame.window).unsigned_integer(frame.next);
   if (frame.old)
     out_.unsigned_integer(frame.old->index).unsigned_integer(frame.old->before_start_ms);
+  constexpr std::size_t lost_field_bytes_max = 4;
+  if (out_.size() + lost_field_bytes_max <= buffer_.size()) lost_frames_ = frame.lost_frames;
+  const std::size_t room = buffer_.size() - (lost_frames_ != 0 ? lost_field_bytes_max : 0);
   MessageIndex at = frame.next;
   for (const Gap& gap : frame.missing()) {
     Writer counter{{}};
     write_gap(counter, gap, at, frame.has_offsets);
-    if (counter.needed() > buffer_.size() - out_.size()) return;
+    if (counter.needed() > room - out_.size()) return;
     write_gap(out_, gap, at, frame.has_offsets);
     at = gap.end.index;
   }
@@ -226,6 +255,22 @@ void FrameWriter::request_ack() {
   if (out_.ok()) buffer_[flags_at_] |= flag_wants_ack;
 }
 
+[[gnu::flatten]] bool FrameWriter::add_plain(MessageIndex index, Content content,
+                                             std::uint32_t age_ms, Bytes bytes) {
+  const std::size_t needed = plain_head_bytes_max + bytes.size() + name_field_bytes(origin_name_);
+  const MessageIndex step = index - previous_;
+  if (step > small_max || age_ms > UINT16_MAX || !out_.ok() ||
+      needed > buffer_.size() - out_.size()) {
+    return false;
+  }
+  Writer out = out_;  // a copy stays in registers
+  out.byte(static_cast<std::uint8_t>(content)).byte(static_cast<std::uint8_t>(step));
+  out_ = out.unsigned_integer(age_ms).bin(bytes);
+  previous_ = index;
+  has_pieces_ = true;
+  return true;
+}
+
 std::optional<std::uint32_t> FrameWriter::add(MessagePiece message, std::uint32_t offset) {
   if (!out_.ok()) return std::nullopt;
   const std::size_t room = buffer_.size() - out_.size() - name_field_bytes(origin_name_);
@@ -251,9 +296,11 @@ std::size_t FrameWriter::finish() {
   const std::size_t length = out_.size() - nack_prefix.size();
   buffer_[nack_prefix.size() - 2] = static_cast<std::uint8_t>(length >> 8U);
   buffer_[nack_prefix.size() - 1] = static_cast<std::uint8_t>(length);
-  if (origin_name_.empty()) return out_.size();
+  if (origin_name_.empty() && lost_frames_ == 0) return out_.size();
   Writer{buffer_.subspan(1)}.map(2);
-  return out_.size() + Writer{buffer_.subspan(out_.size())}.text("N").text(origin_name_).size();
+  Writer field{buffer_.subspan(out_.size())};
+  if (lost_frames_ != 0) return out_.size() + field.text("L").unsigned_integer(lost_frames_).size();
+  return out_.size() + field.text("N").text(origin_name_).size();
 }
 
 }  // namespace gossipod::wire

@@ -105,6 +105,8 @@ struct AckFrame {
   std::array<Gap, ranges_max> ranges{};
   std::size_t range_count = 0;
   std::optional<OldMessage> old{};
+  // Of those up to `serial`, modulo 256. It travels beside the frame, in the field `L` of the nack.
+  std::uint8_t lost_frames = 0;
 
   // Ascending, and not before `next`.
   [[nodiscard]] std::span<const Gap> missing() const { return {ranges.data(), range_count}; }
@@ -133,10 +135,16 @@ class MessagePieces {
  public:
   explicit MessagePieces(const DataFrame& frame)
       : in_{frame.pieces}, size_{frame.pieces.size()}, previous_{frame.floor} {}
-  [[nodiscard]] std::optional<MessagePiece> next();
+  [[nodiscard]] bool next(MessagePiece& piece);
+  [[nodiscard]] std::optional<MessagePiece> next() {
+    MessagePiece piece;
+    return next(piece) ? std::optional{piece} : std::nullopt;
+  }
   [[nodiscard]] bool ok() const { return in_.ok(); }
 
  private:
+  bool read_plain(MessagePiece& piece);
+
   Reader in_;
   std::size_t size_;
   MessageIndex previous_;
@@ -156,6 +164,8 @@ class FrameWriter {
   // Appends the message from `offset` on. A message is split only if it is the first of the frame.
   // Returns the offset of the remainder, or nullopt if nothing was added.
   std::optional<std::uint32_t> add(MessagePiece message, std::uint32_t offset = 0);
+  // A shortcut for a whole message without a lifetime. If it returns false, add() must decide.
+  bool add_plain(MessageIndex index, Content content, std::uint32_t age_ms, Bytes bytes);
 
   // Returns the length of the message, or 0 if it did not fit.
   [[nodiscard]] std::size_t finish();
@@ -169,6 +179,7 @@ class FrameWriter {
   Writer out_;
   std::size_t flags_at_ = 0;
   MessageIndex previous_ = 0;
+  std::uint8_t lost_frames_ = 0;
   bool has_pieces_ = false;
 };
 

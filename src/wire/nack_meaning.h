@@ -25,6 +25,7 @@ struct BroadcastMarker {
 struct MulticastBytes {
   Bytes frame;
   std::string_view origin_name;
+  std::uint8_t lost_frames = 0;
 };
 struct StateBytes {
   Bytes frame;
@@ -36,7 +37,7 @@ using NackMeaning =
 [[nodiscard]] inline NackMeaning classify(const Nack& nack) {
   if (!nack.state_frame.empty()) return StateBytes{nack.state_frame};
   const std::string_view name = checked_name(nack.sender_name);
-  if (!nack.frame.empty()) return MulticastBytes{nack.frame, name};
+  if (!nack.frame.empty()) return MulticastBytes{nack.frame, name, nack.lost_frames};
   if (nack.broadcast != 0 || nack.broadcast_id != 0) {
     return BroadcastMarker{nack.broadcast, nack.broadcast_id, nack.age, nack.message_id, name};
   }

@@ -7,6 +7,7 @@
 
 #include <gossipod/bytes.h>
 
+#include <algorithm>
 #include <array>
 #include <cstddef>
 #include <cstdint>
@@ -79,6 +80,9 @@ class Reader {
   [[gnu::noinline]] void skip();  // one value of any kind, bounded in depth and in number
   // Consumes the next value if it is nil.
   [[nodiscard]] bool nil() { return literal(std::array<std::uint8_t, 1>{0xc0}); }
+  // For a caller that decodes the next bytes itself.
+  [[nodiscard]] Bytes rest() const { return {at_, left()}; }
+  void advance(std::size_t bytes) { at_ += std::min(bytes, left()); }
   void reject() { fail_malformed(); }  // for a well-formed value that the caller cannot accept
 
   [[nodiscard]] bool ok() const { return ok_; }

@@ -96,6 +96,52 @@ TEST(SenderNames, FieldsMatchTheGoldenBytes) {
   EXPECT_EQ(sender_in<Nack>(bytes), "a");
 }
 
+TEST(MulticastFrame, LostFramesTravelBesideAnAckAndPaddingIsIgnored) {
+  golden::Octets packet(100);
+  FrameWriter writer{packet, std::nullopt};
+  AckFrame ack = example_ack();
+  ack.lost_frames = 200;
+  writer.write(ack);
+  packet.resize(writer.finish());
+  EXPECT_EQ(packet, golden_frame("ack with lost frames"));
+
+  packet.resize(packet.size() + 20);
+  Reader in{Bytes{packet}.subspan(1)};
+  Nack nack;
+  ASSERT_TRUE(decode(in, nack));
+  EXPECT_EQ(nack.lost_frames, 200);
+  EXPECT_EQ(frame_in(packet, packet.size()), golden_frame("ack"));
+}
+
+TEST(MulticastFrame, TheShortcutsForPlainMessagesChangeNoByte) {
+  for (const std::uint32_t age_ms : {0U, 127U, 128U, 255U, 256U, 65'535U, 65'536U}) {
+    for (const std::size_t size : {0U, 1U, 255U, 256U, 900U}) {
+      const golden::Octets payload(size, 7);
+      const auto written = [&](bool plain) {
+        golden::Octets packet(2'000);
+        FrameWriter writer{packet, std::nullopt};
+        writer.write(DataFrame{.origin = *Endpoint::from_ip("10.0.0.1", 1)});
+        for (const MessageIndex index : {0U, 127U}) {
+          if (plain && writer.add_plain(index, Content::layer, age_ms, payload)) continue;
+          EXPECT_TRUE(writer.add({index, Content::layer, age_ms, 0, 0, 0, payload}));
+        }
+        return frame_in(packet, writer.finish());
+      };
+      const golden::Octets frame = written(true);
+      ASSERT_EQ(frame, written(false));
+      MessagePieces pieces{decoded_as<DataFrame>(frame)};
+      for (const MessageIndex index : {0U, 127U}) {
+        const MessagePiece piece = pieces.next().value_or(MessagePiece{.index = 1});
+        EXPECT_EQ(piece.index, index);
+        EXPECT_EQ(piece.age_ms, age_ms);
+        EXPECT_EQ(piece.size, size);
+        EXPECT_EQ(golden::Octets(piece.bytes.begin(), piece.bytes.end()), payload);
+      }
+      EXPECT_FALSE(pieces.next());
+    }
+  }
+}
+
 TEST(MulticastFrame, DataMatchesTheGoldenBytes) {
   std::vector<std::uint8_t> buffer(100);
   FrameWriter writer{buffer, std::nullopt};

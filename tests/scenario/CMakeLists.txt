@@ -23,8 +23,8 @@ if(GOSSIPOD_SIM)
     USES contract SOURCES contract_checks_test.cc contract_test.cc LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_delivery
     USES sim
-    SOURCES catch_up_test.cc delivery_test.cc interrupted_leave_test.cc orphaned_backlog_test.cc
-      reordering_test.cc
+    SOURCES catch_up_test.cc congestion_test.cc delivery_test.cc interrupted_leave_test.cc
+      orphaned_backlog_test.cc reordering_test.cc
     LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state
     USES sim

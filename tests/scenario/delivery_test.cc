@@ -102,10 +102,15 @@ TEST_F(Delivery, ReceiversCompleteTheMessagesOfACrashedSender) {
     start({.members = 20}, seed);
     ASSERT_TRUE(send(0));
     world->run_for(1s);
-    for (std::size_t member = 2; member < 20; ++member) world->cut(0, member);
+    for (std::size_t member = 2; member < 20; ++member) {
+      world->cut(0, member);
+      world->cut(1, member);
+    }
     for (int i = 0; i < 10; ++i) ASSERT_TRUE(send(0, 1'350));
-    world->run_for(5ms);
+    ASSERT_TRUE(world->until([&] { return lacking(1) == 0; }, 500ms));
+    ASSERT_EQ(lacking(2), 10U);
     world->kill(0);
+    world->heal();
     world->run_for(10s);
     expect_exactly_once();
   }

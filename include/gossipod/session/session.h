@@ -52,6 +52,7 @@ struct Scratch {
   std::vector<std::uint8_t> inflated;
   std::vector<std::uint8_t> packed;
   std::vector<wire::Message> ahead;  // of one packet
+  std::vector<std::uint8_t> nonces;  // drawn for the packets of this turn
 };
 
 struct SessionContext {
@@ -108,6 +109,7 @@ class GOSSIPOD_EXPORT SessionCore {
   // --- A packet that goes out: the machine writes into a part of the frame
   [[nodiscard]] MutableBytes packet_room(MutableBytes frame) const;
   [[nodiscard]] TxDatagram seal_packet(MutableBytes frame, const swim::Transmit& transmit);
+  void end_packets();  // there are no more for now
 
   // --- Streams
   [[nodiscard]] StreamNews on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from);
@@ -190,8 +192,9 @@ class Session {
   std::optional<TxDatagram> poll_packet(TimePoint now, MutableBytes frame) {
     const std::optional<swim::Transmit> transmit =
         machine_->poll_transmit(now, core_.packet_room(frame));
-    if (!transmit) return std::nullopt;
-    return core_.seal_packet(frame, *transmit);
+    if (transmit) return core_.seal_packet(frame, *transmit);
+    core_.end_packets();
+    return std::nullopt;
   }
   // The machine may learn from its own orders that a stream is over, and then want to send
   // something or tell an event: poll packets again after orders, and events last.

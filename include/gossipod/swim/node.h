@@ -101,6 +101,15 @@ class GOSSIPOD_EXPORT Node {
   // The same as broadcast(), with the outcome as the result. Errors: too_large, busy.
   Result<void> try_broadcast(TimePoint now, Bytes payload);
 
+  // --- For a driver that admits messages on other threads
+  // Messages of so many bytes, each counted with multicast_message_overhead more, would not be
+  // `busy` now.
+  [[nodiscard]] std::size_t multicast_credit(TimePoint now);
+  // Sends a message that was admitted against that credit, and is not too large.
+  void broadcast_admitted(TimePoint now, TimePoint admitted_at, Bytes payload);
+  // The application reads messages more slowly than they arrive. For a moment, acks are delayed.
+  void slow_down_senders(TimePoint now);
+
   // --- Multicast for a layer that gossips its own messages, such as Serf's
   [[nodiscard]] bool uses_multicast() const;  // false without Config::eager_gossip
   // Delivers a user message once to each member that implements multicast. Errors: too_large, busy,
@@ -153,6 +162,7 @@ class GOSSIPOD_EXPORT Node {
   // --- Looking in
   [[nodiscard]] MemberIndex self() const;
   [[nodiscard]] std::size_t max_broadcast_bytes() const;  // the most that broadcast() accepts
+  [[nodiscard]] std::size_t max_datagram_bytes() const;   // the most that send() accepts
   [[nodiscard]] std::size_t live_members() const;         // including this node
   [[nodiscard]] std::size_t slots() const;  // indices below this are places, some of them empty
   [[nodiscard]] MemberView member(MemberIndex index) const;

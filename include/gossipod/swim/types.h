@@ -44,6 +44,7 @@ struct NodeContext {
   std::function<std::optional<StreamEnds>(StreamId)> stream_ends{};
   // User messages whose first byte is lower belong to a protocol layer, and carry no sender name.
   std::uint8_t layer_message_types = 0;
+  bool packs_messages = false;  // only for the library's own use: see Event::packed
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.
@@ -53,6 +54,8 @@ struct Transmit {
   Peer to;                 // the name is borrowed until the next call
   std::size_t bytes = 0;   // bytes written to the caller's buffer
   bool wants_crc = false;  // the receiver supports protocol version 5
+  // It is one of several packets of equal size for this receiver. Compression would change that.
+  bool in_run = false;
 };
 
 // A command for a stream (TCP connection). The sequence is open (for outgoing streams), any number
@@ -81,7 +84,12 @@ struct MulticastOptions {
   // Only for the library's own layers: the copy and the tag go there, not to poll_gossip_copy().
   GossipSink* sink = nullptr;
   std::uint64_t tag = 0;
+  // When it was admitted against Node::multicast_credit(). It is then never `busy`.
+  std::optional<TimePoint> admitted_at{};
 };
+
+// What a message counts against Node::multicast_credit(), in addition to its size.
+inline constexpr std::size_t multicast_message_overhead = 96;
 
 // A multicast message that its sender must also gossip, for members without multicast.
 struct GossipCopy {
@@ -140,6 +148,8 @@ struct Event {
   // missed: the sender's multicast session, if its number identifies the sender's name
   std::optional<std::uint64_t> session{};
   std::string sender_name{};  // message: empty if it is unknown
+  // message, with NodeContext::packs_messages: unless 0, `payload` holds this many of one sender
+  std::uint32_t packed = 0;
 };
 
 }  // namespace gossipod::swim

@@ -103,6 +103,8 @@ struct Nack {
   // sender of the message with the number `announced`, or with 0 that of the next datagram.
   std::string_view sender_name{};
   std::int64_t announced = 0;
+  // gossipod, with the `frame` of an ack: how many frames were lost, modulo 256.
+  std::uint8_t lost_frames = 0;
 };
 
 struct Suspect {

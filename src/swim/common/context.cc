@@ -2,9 +2,34 @@
 
 #include <string>
 
+#include "swim/common/packed_messages.h"
 #include "wire/name_trailer.h"
 
 namespace gossipod::swim {
+namespace {
+
+constexpr std::size_t packed_bytes_max = 16 << 10;
+
+// Returns false unless the message continues the packed ones of the event.
+bool pack_into(Event& event, const Context::UserMessage& message, std::string_view name) {
+  const std::size_t bytes = event.payload.size() + packed_header_bytes + message.payload.size();
+  if (event.packed == 0 || bytes > packed_bytes_max || event.from != message.from ||
+      event.sender_name != name) {
+    return false;
+  }
+  event.payload.reserve(packed_bytes_max);
+  pack_message(event.payload, message.payload);
+  ++event.packed;
+  return true;
+}
+
+std::size_t undelivered_cost(const Event& event) {
+  const std::size_t payload = event.payload.size() - event.packed * packed_header_bytes;
+  return std::max<std::size_t>(event.packed, 1) * Context::cost_of(event.sender_name.size()) +
+         payload;
+}
+
+}  // namespace
 
 void Context::deliver(TimePoint now, const UserMessage& message) {
   reporter.count(Counter::user_messages_received);
@@ -23,10 +48,18 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
     return tell_overload(now);
   }
   undelivered_bytes += bytes;
+  const bool packs = packs_messages && !message.reliable;
+  if (packs && !events.empty() && pack_into(events.back(), message, name)) return;
   Event& event = events.emplace();
   event.kind = Event::Kind::message;
   event.from = message.from;
-  event.payload.assign(message.payload.begin(), message.payload.end());
+  if (packs) {
+    event.payload.reserve(packed_header_bytes + message.payload.size());
+    pack_message(event.payload, message.payload);
+    event.packed = 1;
+  } else {
+    event.payload.assign(message.payload.begin(), message.payload.end());
+  }
   event.sender_name.append(name);
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
@@ -45,7 +78,7 @@ void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t
 std::optional<Event> Context::next_event() {
   std::optional<Event> event = events.pop();
   if (event && event->kind == Event::Kind::message) {
-    undelivered_bytes -= cost_of(event->payload.size() + event->sender_name.size());
+    undelivered_bytes -= undelivered_cost(*event);
   } else if (!event && dropped_messages > 0) {
     event = {.kind = Event::Kind::missed, .missed = std::exchange(dropped_messages, 0)};
   }

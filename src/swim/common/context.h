@@ -35,6 +35,7 @@ struct Context {
       : config{for_level(without_keys(configuration))},
         packet_room{configuration.packet_bytes - packet_overhead(configuration).total()},
         has_keys{!configuration.keys.empty()},
+        packs_messages{given.packs_messages},
         rng{given.seed},
         pool{given.pool},
         delegate{given.delegate},
@@ -106,6 +107,7 @@ struct Context {
   // The longest message that can go out as a datagram, alone.
   const std::size_t packet_room;
   const bool has_keys;
+  const bool packs_messages;
   Rng rng;
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate;  // may be null

@@ -30,6 +30,7 @@ class Fifo {
     return item;
   }
   [[nodiscard]] T& front() { return items_[head_]; }
+  [[nodiscard]] T& back() { return items_.back(); }
   [[nodiscard]] bool empty() const { return head_ == items_.size(); }
   [[nodiscard]] std::size_t size() const { return items_.size() - head_; }
   void clear() {

@@ -84,6 +84,20 @@ bool Dissemination::tell_more_often(const Ticket& ticket) {
   return true;
 }
 
+void Dissemination::withdraw_broadcasts(std::string_view origin_name, const Ticket& first) {
+  std::vector<std::uint32_t> withdrawn;
+  for (Tier& tier : tiers_[static_cast<std::size_t>(Rank::user)]) {
+    std::erase_if(tier, [&](std::uint32_t slot) {
+      const Item& item = items_[slot];
+      const bool matches = item.kind == Kind::user && item.id >= first.id &&
+                           users_[item.user].provenance.origin_name == origin_name;
+      if (matches) withdrawn.push_back(slot);
+      return matches;
+    });
+  }
+  for (const std::uint32_t slot : withdrawn) finish(slot);
+}
+
 bool Dissemination::tells_who_missed(const Ticket& ticket, std::optional<MemberIndex> member) {
   if (!is_queued(ticket)) return false;
   Item& item = items_[ticket.slot];

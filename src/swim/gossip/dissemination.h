@@ -85,6 +85,8 @@ class Dissemination {
   // Nobody will be given that broadcast who misses it now: so it is told more often. False: it is
   // not queued any more.
   bool tell_more_often(const Ticket& ticket);
+  // Drops the broadcasts of that origin that were queued with `first` or after it.
+  void withdraw_broadcasts(std::string_view origin_name, const Ticket& first);
   // A member has missed that broadcast. True: it will hear it with what is queued.
   [[nodiscard]] bool tells_who_missed(const Ticket& ticket, std::optional<MemberIndex> member);
   // Somebody sent us that broadcast, and so knows it.

@@ -16,7 +16,7 @@ namespace gossipod::swim {
 Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
   if (payload.size() > max_bytes()) return message_too_large(payload.size(), max_bytes());
   if (uses_multicast()) {
-    auto accepted = accept(now, {{.payload = {payload.begin(), payload.end()}}}, false);
+    auto accepted = accept(now, {{.payload = payload}}, {});
     if (!accepted) return accepted;
   } else {
     // At Level::basic every member gets it directly, without a marker.
@@ -38,13 +38,23 @@ Result<void> Broadcasts::multicast(TimePoint now, Bytes payload, const Multicast
   if (payload.size() > limits::datagram_bytes_max) {
     return message_too_large(payload.size(), limits::datagram_bytes_max);
   }
-  return accept(now,
-                {{.payload = {payload.begin(), payload.end()},
-                  .deadline = options.deadline,
-                  .content = wire::Content::layer},
-                 options.sink,
-                 options.tag},
-                options.also_gossip);
+  return accept(
+      now,
+      {{.payload = payload, .deadline = options.deadline, .content = wire::Content::layer},
+       options.sink,
+       options.tag},
+      options);
+}
+
+std::size_t Broadcasts::credit(TimePoint now) {
+  return outbox() != nullptr && drains_ == 0 && !context_.leaving ? outbox()->credit(now) : 0;
+}
+
+void Broadcasts::broadcast_admitted(TimePoint now, TimePoint admitted_at, Bytes payload) {
+  GOSSIPOD_ASSERT(outbox() != nullptr && payload.size() <= max_bytes());
+  outbox()->add(now, {{.payload = payload, .accepted = admitted_at}}, false);
+  context_.reporter.count(Counter::user_messages_sent);
+  if (outbox()->may_have_gossip()) settle(now);
 }
 
 void Broadcasts::begin_draining(TimePoint refuse_from) {
@@ -63,13 +73,21 @@ Multicast& Broadcasts::open_multicast() {
   return *multicast_;
 }
 
-Result<void> Broadcasts::accept(TimePoint now, OwnMessage message, bool also_gossip) {
-  message.accepted = now;
+Result<void> Broadcasts::accept(TimePoint now, OwnMessage message,
+                                const MulticastOptions& options) {
+  message.accepted = options.admitted_at.value_or(now);
   Outbox& outbox = open_multicast().open_outbox(reconnect_, probes_);
-  Result<void> accepted =
-      now < refuses_from_ ? outbox.accept(now, std::move(message), also_gossip)
-                          : Error{Errc::busy, {}, "a leave is waiting for the earlier messages"};
-  if (!accepted) context_.reporter.count(Counter::broadcasts_refused);
+  Result<void> accepted;
+  if (!options.admitted_at) {
+    accepted = now < refuses_from_
+                   ? outbox.admit(now, message.payload.size())
+                   : Error{Errc::busy, {}, "a leave is waiting for the earlier messages"};
+  }
+  if (accepted) {
+    outbox.add(now, message, options.also_gossip);
+  } else {
+    context_.reporter.count(Counter::broadcasts_refused);
+  }
   settle(now);
   return accepted;
 }
@@ -82,6 +100,10 @@ void Broadcasts::settle(TimePoint now) {
   multicast_->watch(now);
   Outbox* const outbox = multicast_->outbox();
   if (outbox == nullptr) return;
+  // The first acks were only late. Gossiping a backlog would load the link for minutes.
+  if (first_copy_.id != 0 && outbox->reaches_all()) {
+    dissemination_.withdraw_broadcasts(context_.config.name, std::exchange(first_copy_, {}));
+  }
   while (const auto index = outbox->poll_gossip()) {
     const OwnMessage& message = outbox->message(*index);
     std::string id =
@@ -90,12 +112,19 @@ void Broadcasts::settle(TimePoint now) {
       const GossipedBroadcast copy{GossipNumber::of(outbox->session(), *index),
                                    message.payload,
                                    {message.accepted, std::move(id), context_.config.name}};
-      if (!gossip(now, copy)) context_.drop_overload(now);
-    } else if (message.sink != nullptr) {
-      message.sink->add_copy(
-          now, {message.payload, message.deadline, message.accepted, std::move(id)}, message.tag);
+      const auto ticket = gossip(now, copy);
+      if (!ticket) context_.drop_overload(now);
+      if (ticket && first_copy_.id == 0 && outbox->needs_gossip()) first_copy_ = *ticket;
+      continue;
+    }
+    GossipCopy copy{{message.payload.begin(), message.payload.end()},
+                    message.deadline,
+                    message.accepted,
+                    std::move(id)};
+    if (message.sink != nullptr) {
+      message.sink->add_copy(now, copy, message.tag);
     } else if (gossip_copies_.size() < limits::user_broadcasts_max) {
-      gossip_copies_.push({message.payload, message.deadline, message.accepted, std::move(id)});
+      gossip_copies_.push(std::move(copy));
     } else {
       context_.drop_overload(now);
     }
@@ -111,13 +140,14 @@ std::optional<Dissemination::Ticket> Broadcasts::enqueue(const GossipedBroadcast
                                   transmissions, provenance);
 }
 
-bool Broadcasts::gossip(TimePoint now, const GossipedBroadcast& broadcast) {
+std::optional<Dissemination::Ticket> Broadcasts::gossip(TimePoint now,
+                                                        const GossipedBroadcast& broadcast) {
   const auto ticket = enqueue(broadcast);
   if (ticket && broadcast.number != 0) {
     log_.add_ours(broadcast.number, now);
     keep(now, broadcast, ticket);
   }
-  return ticket.has_value();
+  return ticket;
 }
 
 // --- Receiving by gossip
@@ -206,10 +236,7 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   }
   Multicast& multicast = open_multicast();
   if (sent_at) {
-    multicast.on_copy(
-        now, *id,
-        {.payload = {broadcast.payload.begin(), broadcast.payload.end()}, .accepted = *sent_at},
-        origin_name);
+    multicast.on_copy(now, *id, {.payload = broadcast.payload, .accepted = *sent_at}, origin_name);
   }
   return multicast.has(*id) ? Copy::handled : Copy::ignored;
 }
@@ -264,7 +291,7 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
 void Broadcasts::on_frame(TimePoint now, const Arrival& arrival,
                           const wire::MulticastBytes& bytes) {
   if (!comparison_.on()) return origins_.on_frame(table_, bytes.frame, bytes.origin_name);
-  open_multicast().on_frame(now, arrival, bytes.frame, bytes.origin_name);
+  open_multicast().on_frame(now, arrival, bytes);
 }
 
 void Broadcasts::on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,

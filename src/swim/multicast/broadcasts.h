@@ -49,6 +49,11 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
     return context_.packet_room - UserQueue::broadcast_overhead;
   }
   // As in Node.
+  [[nodiscard]] std::size_t credit(TimePoint now);
+  void broadcast_admitted(TimePoint now, TimePoint admitted_at, Bytes payload);
+  void slow_down_senders(TimePoint now) {
+    if (multicast_) multicast_->slow_down_senders(now);
+  }
   void begin_draining(TimePoint refuse_from);
   void end_draining();
   [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
@@ -116,9 +121,9 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
 
   [[nodiscard]] Multicast& open_multicast();
-  Result<void> accept(TimePoint now, OwnMessage message, bool also_gossip);
-  // Returns false if the gossip queue is full.
-  bool gossip(TimePoint now, const GossipedBroadcast& broadcast);
+  Result<void> accept(TimePoint now, OwnMessage message, const MulticastOptions& options);
+  // Returns nullopt if the gossip queue is full.
+  std::optional<Dissemination::Ticket> gossip(TimePoint now, const GossipedBroadcast& broadcast);
   [[nodiscard]] Copy offer_to_multicast(TimePoint now, const GossipedBroadcast& broadcast);
   void forward(TimePoint now, const Endpoint& from, const GossipedBroadcast& broadcast);
   [[nodiscard]] std::optional<Dissemination::Ticket> enqueue(const GossipedBroadcast& broadcast,
@@ -132,6 +137,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   std::vector<Unnamed> unnamed_;
   TimePoint refuses_from_ = never;
   std::uint32_t drains_ = 0;
+  Dissemination::Ticket first_copy_{};  // for members that seemed to lack multicast
   std::unique_ptr<Multicast> multicast_;
   Fifo<GossipCopy, 0> gossip_copies_;
 };

@@ -20,6 +20,7 @@ struct WrittenFrame {
   Endpoint to{};
   IdentityRef peer{};  // the member at `to`, if known
   std::size_t bytes = 0;
+  bool in_run = false;  // see FrameRun
 };
 
 // The size of a frame with the label, checksum and encryption around it.

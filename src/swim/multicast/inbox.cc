@@ -19,6 +19,7 @@ constexpr std::uint32_t window_min = 8;
 constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
+constexpr Duration origin_patience = 100ms;
 constexpr Duration repair_patience = 5s;  // messages are kept while another member catches up
 
 wire::DataFrame peer_header_for(const wire::MessageId& id) {
@@ -192,7 +193,9 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame
 void Inbox::on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origin,
                             const wire::DataFrame& frame) {
   on_origin_header(now, origin, frame);
+  origin.lost_frames.on_frame(frame.token, frame.serial);
   const Pieces pieces = add_pieces(now, arrival, origin, frame);
+  if (pieces.progressed) origin.origin_progress_at = now;
   // A gossiped copy may have opened the gap already, without an ack.
   const bool skips = frame.sent > std::max(origin.frames_end, origin.messages.next());
   origin.frames_end = std::max(origin.frames_end, pieces.end);
@@ -215,7 +218,9 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
   const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
   if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
   if (has_helped) --origin.acks_owed;
-  if (origin.messages.has_gaps()) acknowledge(now, arrival, frame, origin);
+  // Its own link may be what slows the origin down, and repairs by peers would flood it.
+  const bool is_served = origin.origin_progress_at > now - origin_patience;
+  if (origin.messages.has_gaps() && !is_served) acknowledge(now, arrival, frame, origin);
   peers_.on_offer(now, arrival.from, origin, frame);
 }
 
@@ -223,11 +228,11 @@ Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& o
                                 const wire::DataFrame& frame) {
   Pieces result{.end = frame.sent, .new_gap = origin.messages.expect(frame.sent)};
   wire::MessagePieces pieces{frame};
-  while (const auto piece = pieces.next()) {
-    if (!is_reliable(*piece, frame, origin)) continue;
-    if (piece->is_last()) result.end = std::max(result.end, piece->index + 1);
+  for (wire::MessagePiece piece; pieces.next(piece);) {
+    if (!is_reliable(piece, frame, origin)) continue;
+    if (piece.is_last()) result.end = std::max(result.end, piece.index + 1);
     const MessageIndex end = origin.messages.end();
-    const Outcome outcome = add(now, std::min(arrival.at, now), origin, *piece, frame.from_peer);
+    const Outcome outcome = add(now, std::min(arrival.at, now), origin, piece, frame.from_peer);
     if (outcome == Outcome::complete || outcome == Outcome::incomplete) result.progressed = true;
     if (outcome != Outcome::complete && origin.messages.end() > end) result.new_gap = true;
   }
@@ -319,6 +324,7 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
       .serial = frame.serial,
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
+  if (!frame.from_peer && !frame.relayed) ack.lost_frames = origin.lost_frames.count();
   if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
   if (frame.addressed && origin.old && origin.old->index >= frame.floor) ack.old = origin.old;
   // The sender cannot fill gaps before its floor. A peer may have shown messages that the origin
@@ -326,9 +332,10 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
   const MessageIndex sent = frame.from_peer ? origin.messages.end() : origin.frames_end;
   origin.messages.describe(ack, frame.floor, sent, origin.reordering.start(arrival.at));
   const std::size_t fit_any_path = context_.config.packet_bytes - limits::packet_bytes_min;
-  frames_.add(
-      now, arrival.from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
-      [&](wire::FrameWriter& out) { out.write(ack); }, fit_any_path);
+  acks_.queue_for(now, frames_)
+      .add(
+          now, arrival.from, frame.relayed ? std::optional{frame.origin} : std::nullopt,
+          [&](wire::FrameWriter& out) { out.write(ack); }, fit_any_path);
 }
 
 void Inbox::count_sender(TimePoint now, Origin& origin) {

@@ -7,6 +7,7 @@
 #include <optional>
 #include <vector>
 
+#include "swim/multicast/ack_delay.h"
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/gossip_number.h"
 #include "swim/multicast/peer_repair.h"
@@ -26,8 +27,9 @@ class MulticastReceiver {
 
 class Inbox : private NodeView {
  public:
-  Inbox(Context& context, const MemberTable& table, FrameQueue& frames, MulticastReceiver& receiver)
-      : NodeView{context, table}, receiver_{receiver}, frames_{frames} {}
+  Inbox(Context& context, const MemberTable& table, FrameQueue& frames, AckDelay& acks,
+        MulticastReceiver& receiver)
+      : NodeView{context, table}, receiver_{receiver}, frames_{frames}, acks_{acks} {}
 
   void on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame);
   // An ack for a frame that this node sent as a peer.
@@ -84,6 +86,7 @@ class Inbox : private NodeView {
 
   MulticastReceiver& receiver_;
   FrameQueue& frames_;
+  AckDelay& acks_;
   PeerRepair peers_{context_, table_, frames_};
   std::size_t bytes_ = 0;                    // stored in all sessions
   std::map<std::uint64_t, Origin> origins_;  // by session

@@ -13,7 +13,7 @@ namespace gossipod::swim {
 
 Multicast::Multicast(Context& context, const MemberTable& table, MulticastReceiver& receiver)
     : NodeView{context, table},
-      inbox_{context, table, replies_, receiver},
+      inbox_{context, table, replies_, ack_delay_, receiver},
       bandwidth_{TokenBucket::per_second(context.config.broadcast_bandwidth,
                                          std::chrono::milliseconds{100})} {}
 
@@ -27,8 +27,8 @@ Outbox& Multicast::open_outbox(const Reconnect& failed, Probes& probes) {
   return *outbox_;
 }
 
-void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded,
-                         std::string_view origin_name) {
+void Multicast::on_frame(TimePoint now, const Arrival& arrival, const wire::MulticastBytes& bytes) {
+  const auto [encoded, origin_name, lost_frames] = bytes;
   auto frame = wire::decode_frame(encoded);
   if (!frame) return context_.drop(now, Counter::drop_malformed, arrival.from);
   if (context_.reporter.wants(Fact::Level::trace)) {
@@ -40,8 +40,9 @@ void Multicast::on_frame(TimePoint now, const Arrival& arrival, Bytes encoded,
     if (data->from_peer) outbox_->on_inquiry(arrival.from);
   } else if (const auto* relay = std::get_if<wire::RelayFrame>(&*frame)) {
     forward(now, arrival, *relay, origin_name);
-  } else if (const auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
-    outbox_->on_ack(now, arrival.from, ack);
+  } else if (auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
+    ack.lost_frames = lost_frames;
+    outbox_->on_ack(now, arrival, ack);
   } else {
     inbox_.on_peer_ack(now, arrival.from, ack);
   }
@@ -90,17 +91,19 @@ void Multicast::watch(TimePoint now) {
 
 void Multicast::on_deadline(TimePoint now) {
   pacer_.on_deadline(now);
+  ack_delay_.on_deadline(now);
   inbox_.on_deadline(now);
   if (outbox_) outbox_->on_deadline(now);
 }
 
 TimePoint Multicast::next_deadline() const {
-  return std::min(
-      {pacer_.next_deadline(), inbox_.next_deadline(), outbox_ ? outbox_->next_deadline() : never});
+  return std::min({pacer_.next_deadline(), ack_delay_.next_deadline(), inbox_.next_deadline(),
+                   outbox_ ? outbox_->next_deadline() : never});
 }
 
 std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
   auto frame = replies_.poll(out);
+  if (!frame) frame = ack_delay_.poll(out);
   if (!frame) frame = poll_outbox(now, out);
   if (!frame) return std::nullopt;
   context_.reporter.count(Counter::messages_sent);
@@ -113,7 +116,8 @@ std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
   polled_ = std::move(frame->peer);
   return Transmit{.to = {frame->to, polled_ ? polled_->name() : std::string_view{}},
                   .bytes = frame->bytes,
-                  .wants_crc = wants_crc(polled_)};
+                  .wants_crc = wants_crc(polled_),
+                  .in_run = frame->in_run};
 }
 
 std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes out) {
@@ -122,10 +126,18 @@ std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes o
     pacer_.on_idle();
     return std::nullopt;
   }
-  if (!pacer_.allows(now, bandwidth_.allows_from())) return std::nullopt;
-  auto frame = outbox_->poll(now, out);
+  if (!outbox_->is_in_run()) {
+    CongestionControl& congestion = outbox_->congestion();
+    if (congestion.allows_from() > now) congestion.on_limited(now);
+    const TimePoint allowed = std::max(bandwidth_.allows_from(), congestion.allows_from());
+    if (!pacer_.allows(now, allowed)) return std::nullopt;
+  }
+  const bool allows_runs =
+      bandwidth_.covers(now, FrameRun::frames_max * context_.config.packet_bytes);
+  auto frame = outbox_->poll(now, out, allows_runs);
   if (frame) {
-    pacer_.on_sent();
+    // A frame of a run takes much less time to send.
+    if (!frame->in_run || ++run_frames_ % 4 == 0) pacer_.on_sent();
     bandwidth_.spend(now, datagram_bytes(context_, frame->bytes));
   }
   return frame;

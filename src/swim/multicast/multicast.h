@@ -13,6 +13,7 @@
 #include "swim/multicast/frame_queue.h"
 #include "swim/multicast/inbox.h"
 #include "swim/multicast/outbox.h"
+#include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
 
@@ -25,7 +26,7 @@ class Multicast : private NodeView {
   [[nodiscard]] Outbox* outbox() const { return outbox_.get(); }  // null if nothing was sent
   [[nodiscard]] const Inbox& inbox() const { return inbox_; }
 
-  void on_frame(TimePoint now, const Arrival& arrival, Bytes encoded, std::string_view origin_name);
+  void on_frame(TimePoint now, const Arrival& arrival, const wire::MulticastBytes& bytes);
   // --- Gossiped copies, as in Inbox. This node's own messages count as received.
   [[nodiscard]] std::optional<wire::MessageId> identify(std::int64_t gossip_number) const;
   void on_copy(TimePoint now, const wire::MessageId& id, const StoredMessage& message,
@@ -37,6 +38,7 @@ class Multicast : private NodeView {
     return is_own(id.session) || inbox_.has(id);
   }
 
+  void slow_down_senders(TimePoint now) { ack_delay_.extend(now); }
   // Notices changes of the member table.
   void watch(TimePoint now);
   void on_deadline(TimePoint now);
@@ -55,11 +57,13 @@ class Multicast : private NodeView {
   [[nodiscard]] std::optional<WrittenFrame> poll_outbox(TimePoint now, MutableBytes out);
 
   FrameQueue replies_{context_, table_};
+  AckDelay ack_delay_{context_, table_};
   Inbox inbox_;
   std::unique_ptr<Outbox> outbox_;
   TokenBucket bandwidth_;
   BurstPacer pacer_;
-  IdentityRef polled_;  // keeps alive the name that the last Transmit borrows
+  std::uint8_t run_frames_ = 0;  // wraps around
+  IdentityRef polled_;           // keeps alive the name that the last Transmit borrows
 };
 
 }  // namespace gossipod::swim

@@ -49,25 +49,45 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
                [this](TimePoint now, Recipient& one, MessageIndex next) {
                  on_verified(now, one, next);
                }},
+      congestion_{longest_datagram(context.config)},
       admission_{TokenBucket::per_second(context.config.broadcast_bandwidth, 1s)},
       releases_{unbatched_burst, batch_interval(0)} {}
 
 // --- Admission and batching
 
-Result<void> Outbox::accept(TimePoint now, OwnMessage message, bool also_gossip) {
+Result<void> Outbox::admit(TimePoint now, std::size_t size) {
   if (!recipients_.is_current()) review(now);
   if (!admission_.allows(now)) {
     return Error{Errc::busy, {}, "the rate exceeds broadcast_bandwidth; send less or raise it"};
   }
-  const std::size_t size = message.payload.size();
-  while (!window_.has_room(size) && window_.begin() < stable_) window_.drop_oldest();
+  make_room(size);
   if (!window_.has_room(size)) {
     return Error{Errc::busy, {}, "members have not acknowledged the earlier messages yet"};
   }
+  return {};
+}
+
+std::size_t Outbox::credit(TimePoint now) {
+  if (!recipients_.is_current()) review(now);
+  const std::uint64_t budget =
+      admission_.tokens(now) / std::max<std::size_t>(recipients_.live(), 1);
+  return static_cast<std::size_t>(std::min<std::uint64_t>(budget, window_.room_from(stable_)));
+}
+
+void Outbox::make_room(std::size_t size) {
+  while (!window_.has_room(size) && window_.begin() < stable_) window_.drop_oldest();
+}
+
+void Outbox::add(TimePoint now, OwnMessage message, bool also_gossip) {
+  if (!recipients_.is_current()) review(now);
+  const std::size_t size = message.payload.size();
+  make_room(size);
+  // Callers on several threads may have read the clock in another order.
+  message.accepted = std::max(message.accepted, window_.accepted_before(window_.end()));
   admission_.spend(now, (size + piece_bytes_typical) * recipients_.live());
   // Without members, the gossip queue keeps the message for the first one.
   if (also_gossip || recipients_.live() == 0) gossip_once_ = window_.end();
-  window_.push(std::move(message));
+  window_.push(message);
   if (needs_gossip_) to_gossip_.end = window_.end();
   if (recipients_.live() == 0) {
     stable_ = window_.end();
@@ -85,7 +105,6 @@ Result<void> Outbox::accept(TimePoint now, OwnMessage message, bool also_gossip)
   } else if (release_at_ == never) {
     release_at_ = now + batch_interval(recipients_.live());
   }
-  return {};
 }
 
 void Outbox::release(TimePoint now) {
@@ -98,16 +117,18 @@ void Outbox::release(TimePoint now) {
 
 // --- Acks and timers
 
-void Outbox::on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack) {
+void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack) {
   Recipient* const recipient = ack.session == session_ ? recipients_.find_sender(ack) : nullptr;
   if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
-  const auto relay_row = ack.relayed ? table_.find(from) : std::nullopt;
+  const auto relay_row = ack.relayed ? table_.find(arrival.from) : std::nullopt;
   IdentityRef relay = relay_row ? table_[*relay_row].identity : IdentityRef{};
   if (ack.relayed && !relay) relay = RouteFinder::likely_relay(*recipient);
   if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) RouteFinder::on_ack(now, *recipient, relay);
-  recipient->on_ack(now, ack, window_, longest_datagram(context_.config));
+  const auto feedback = recipient->on_ack(now, std::min(arrival.at, now), ack, window_,
+                                          longest_datagram(context_.config));
+  if (feedback) congestion_.on_feedback(now, *feedback);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());
 }
@@ -158,6 +179,7 @@ void Outbox::review(TimePoint now) {
   MessageIndex complete_to = window_.end();
   std::optional<MessageIndex> gossip_from;
   bool has_silent_member = false;
+  reaches_all_ = recipients_.live() > 0;
   for (Recipient& one : recipients_.all()) {
     if (one.is_live()) one.on_row(table_[one.row]);
     review_by(support_.recheck(now, one, window_.end()));
@@ -166,6 +188,7 @@ void Outbox::review(TimePoint now) {
       support_.on_overdue_ack(now, one, window_.end());
     }
     if (one.has_left()) continue;
+    reaches_all_ = reaches_all_ && (one.is_live() ? one.is_confirmed() : one.has_ever_acked());
     if (one.is_served()) wanted_from = std::min(wanted_from, one.needs_from());
     if (one.is_catching_up(now)) in_use_from = std::min(in_use_from, one.needs_from());
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
@@ -235,37 +258,73 @@ std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) 
     recipient->describe(now, header, window_);
     frame.write(header);
     const IdentityRef& peer = trial->relay ? trial->relay : recipient->who;
-    return WrittenFrame{peer->endpoint(), peer, frame.finish()};
+    const std::size_t bytes = frame.finish();
+    congestion_.on_sent(now, datagram_bytes(context_, bytes), recipients_.live());
+    return WrittenFrame{peer->endpoint(), peer, bytes};
   }
   return std::nullopt;
 }
 
-std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out) {
+std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out, bool allows_runs) {
   if (auto trial = poll_trial(now, out)) return trial;
-  while (const auto token = ready_.pop()) {
-    Recipient* const recipient = recipients_.find(*token);
-    if (recipient == nullptr) continue;
-    recipient->queued = false;
-    if (!recipient->has_frame(window_, released_)) continue;
-    const IdentityRef& relay = recipient->route.relay;
-    const std::size_t longest = longest_datagram(context_.config);
-    const std::size_t unused =
-        context_.config.packet_bytes - longest + recipient->size_reduction(now, longest);
-    wire::FrameWriter frame{out.first(out.size() - std::min(unused, out.size())),
-                            relayed_to(*recipient, relay)};
-    context_.reporter.count(Counter::broadcasts_retransmitted,
-                            recipient->write(now, frame, header_for(relay), window_, released_));
-    routes_.on_sent(now, *recipient);
-    queue_if_ready(*recipient);
-    review_by(recipient->next_deadline());
-    const IdentityRef& peer = relay ? relay : recipient->who;
-    if (const std::size_t bytes = frame.finish(); bytes > 0) {
-      recipient->on_sent(now, datagram_bytes(context_, bytes));
-      return WrittenFrame{peer->endpoint(), peer, bytes};
-    }
+  while (Recipient* const recipient = next_recipient(allows_runs)) {
+    if (WrittenFrame frame = write_frame(now, out, *recipient); frame.bytes > 0) return frame;
     context_.reporter.count(Counter::packets_not_sent);
   }
   return std::nullopt;
+}
+
+Recipient* Outbox::next_recipient(bool allows_runs) {
+  const auto with_frame = [this](Recipient* one) {
+    return one != nullptr && one->has_frame(window_, released_) ? one : nullptr;
+  };
+  if (run_.is_open()) {
+    if (Recipient* const recipient = with_frame(recipients_.find(run_.token()))) return recipient;
+    run_.end();
+  }
+  while (const auto token = ready_.pop()) {
+    Recipient* const recipient = recipients_.find(*token);
+    if (recipient != nullptr) recipient->queued = false;
+    if (with_frame(recipient) == nullptr) continue;
+    const bool runs = allows_runs && recipient->is_confirmed() && !recipient->route.relay;
+    run_.begin(*token, runs ? congestion_.run_bytes() / longest_datagram(context_.config) : 1);
+    return recipient;
+  }
+  return nullptr;
+}
+
+WrittenFrame Outbox::write_frame(TimePoint now, MutableBytes out, Recipient& recipient) {
+  const IdentityRef& relay = recipient.route.relay;
+  const std::size_t longest = longest_datagram(context_.config);
+  const std::size_t unused =
+      context_.config.packet_bytes - longest + recipient.size_reduction(now, longest);
+  const MutableBytes room = out.first(out.size() - std::min(unused, out.size()));
+  wire::FrameWriter frame{room, relayed_to(recipient, relay)};
+  wire::DataFrame header = header_for(relay);
+  const bool ends_run = !run_.take_frame();
+  header.wants_ack =
+      ends_run &&
+      (congestion_.is_ack_due() ||
+       (congestion_.wants_acks(now) && recipient.has_backlog(window_, released_, room.size())));
+  context_.reporter.count(Counter::broadcasts_retransmitted,
+                          recipient.write(now, frame, header, window_, released_));
+  routes_.on_sent(now, recipient);
+  review_by(recipient.next_deadline());
+
+  std::size_t bytes = frame.finish();
+  if (bytes == 0 || !recipient.has_frame(window_, released_)) run_.end();
+  if (run_.is_open()) {
+    bytes = run_.pad(room, bytes);
+  } else {
+    queue_if_ready(recipient);
+  }
+  if (bytes > 0) {
+    recipient.on_sent(now, datagram_bytes(context_, bytes));
+    congestion_.on_sent(now, datagram_bytes(context_, bytes), recipients_.live());
+    if (recipient.has_requested_ack()) congestion_.on_ack_requested();
+  }
+  const IdentityRef& peer = relay ? relay : recipient.who;
+  return {peer->endpoint(), peer, bytes, run_.has_padded()};
 }
 
 // A copy must not overtake its batch, because older releases cannot add it to the session.

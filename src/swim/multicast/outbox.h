@@ -10,7 +10,9 @@
 
 #include "base/token_bucket.h"
 #include "swim/common/fifo.h"
+#include "swim/multicast/congestion_control.h"
 #include "swim/multicast/frame_queue.h"
+#include "swim/multicast/frame_run.h"
 #include "swim/multicast/recipients.h"
 #include "swim/multicast/route_finder.h"
 #include "swim/multicast/sender_check.h"
@@ -23,9 +25,12 @@ class Outbox : private NodeView {
   Outbox(Context& context, const MemberTable& table, std::uint64_t session, const Reconnect& failed,
          Probes& probes);
 
-  // With `also_gossip`, poll_gossip() returns it even if no member needs that. Errors: busy.
-  Result<void> accept(TimePoint now, OwnMessage message, bool also_gossip);
-  void on_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
+  // Whether a message of that size may be added. Errors: busy.
+  Result<void> admit(TimePoint now, std::size_t size);
+  [[nodiscard]] std::size_t credit(TimePoint now);  // as in Node
+  // With `also_gossip`, poll_gossip() returns it even if no member needs that.
+  void add(TimePoint now, OwnMessage message, bool also_gossip);
+  void on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack);
   // A receiver asks whether this node still serves the session.
   void on_inquiry(const Endpoint& from);
   // Notices changes of the member table.
@@ -33,10 +38,18 @@ class Outbox : private NodeView {
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const { return std::min(review_at_, release_at_); }
 
-  [[nodiscard]] bool has_frames() const { return !ready_.empty() || routes_.has_trials(); }
-  [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out);
+  [[nodiscard]] bool has_frames() const {
+    return run_.is_open() || !ready_.empty() || routes_.has_trials();
+  }
+  [[nodiscard]] bool is_in_run() const { return run_.is_open(); }
+  [[nodiscard]] CongestionControl& congestion() { return congestion_; }
+  // `allows_runs`: the bandwidth budget has room for a whole FrameRun.
+  [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out, bool allows_runs);
   // The next message that must also be gossiped, for members that may not implement multicast.
   [[nodiscard]] std::optional<MessageIndex> poll_gossip();
+  [[nodiscard]] bool may_have_gossip() const {
+    return gossip_once_ || to_gossip_.begin < to_gossip_.end;
+  }
 
   [[nodiscard]] std::uint64_t session() const { return session_; }
   [[nodiscard]] const OwnMessage& message(MessageIndex index) const { return window_[index]; }
@@ -51,6 +64,8 @@ class Outbox : private NodeView {
   };
   [[nodiscard]] std::vector<Laggard> laggards(TimePoint now, TimePoint leave_began);
   [[nodiscard]] bool needs_gossip() const { return needs_gossip_; }
+  // True if every member, live or dead, has shown that it has multicast.
+  [[nodiscard]] bool reaches_all() const { return reaches_all_; }
   [[nodiscard]] std::vector<const Identity*> unconfirmed_members() const;
 
  private:
@@ -61,11 +76,14 @@ class Outbox : private NodeView {
   };
 
   void on_verified(TimePoint now, Recipient& recipient, MessageIndex next);
+  void make_room(std::size_t size);
   void review(TimePoint now);
   void review_by(TimePoint time);
   void drop_old_messages(TimePoint now, MessageIndex wanted_from, MessageIndex end);
   [[nodiscard]] wire::DataFrame header_for(const IdentityRef& relay) const;
   [[nodiscard]] std::optional<WrittenFrame> poll_trial(TimePoint now, MutableBytes out);
+  [[nodiscard]] Recipient* next_recipient(bool allows_runs);
+  [[nodiscard]] WrittenFrame write_frame(TimePoint now, MutableBytes out, Recipient& recipient);
   void release(TimePoint now);
   void queue_if_ready(Recipient& recipient);
 
@@ -76,6 +94,8 @@ class Outbox : private NodeView {
   SupportCheck support_;
   SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
+  FrameRun run_;
+  CongestionControl congestion_;
 
   TokenBucket admission_;
   TokenBucket releases_;         // limits the rate of frames that are not full
@@ -89,6 +109,7 @@ class Outbox : private NodeView {
   MessageIndex announced_ = 0;  // receivers may discard those before it; at most `stable_`
   bool complete_ = true;        // no member lacks messages before `stable_`
   bool needs_gossip_ = false;
+  bool reaches_all_ = false;
   TimePoint reviewed_at_{};
   TimePoint review_at_ = never;
 

@@ -7,6 +7,7 @@
 #include <optional>
 #include <string>
 
+#include "swim/multicast/lost_frames.h"
 #include "swim/multicast/received_session.h"
 #include "swim/multicast/reorder_window.h"
 #include "swim/multicast/repair_rounds.h"
@@ -29,9 +30,11 @@ struct ReceivedOrigin {
   IdentityRef member;    // null until it is in the member table
   TimePoint heard_at{};  // the last frame of the origin, or new message from a peer
   TimePoint origin_heard_at = TimePoint::min();
+  TimePoint origin_progress_at = TimePoint::min();  // its last frame with something new
   // How far the origin's own frames have come. Gossip or a peer may have brought later messages.
   MessageIndex frames_end = 0;
   ReorderWindow reordering{};
+  LostFrames lost_frames{};
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. It is unset for older
   // releases, which do not report that.

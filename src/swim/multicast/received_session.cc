@@ -6,6 +6,15 @@
 #include <utility>
 
 namespace gossipod::swim {
+namespace {
+
+StoredMessage message_of(TimePoint arrived, const wire::MessagePiece& piece, Bytes payload) {
+  const TimePoint accepted = arrived - std::chrono::milliseconds{piece.age_ms};
+  const std::chrono::milliseconds lifetime{piece.lifetime_ms};
+  return {payload, accepted, piece.lifetime_ms != 0 ? accepted + lifetime : never, piece.content};
+}
+
+}  // namespace
 
 ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::MessagePiece& piece,
                                             bool from_peer) {
@@ -16,6 +25,11 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   const std::size_t bytes_max = limits::multicast_inbox_bytes * (piece.index == next_ ? 2 : 1);
   const bool whole_and_next = piece.index == next_ && piece.offset == 0 && piece.is_last();
   if (bytes_ > bytes_max && !whole_and_next) return {Outcome::refused};
+  if (whole_and_next && stored_.empty()) {
+    append(message_of(arrived, piece, piece.bytes));
+    end_ = std::max(end_, next_);
+    return {Outcome::complete, &in_order_.back()};
+  }
 
   const auto [at, is_new] = stored_.try_emplace(piece.index);
   Slot& slot = at->second;
@@ -24,24 +38,18 @@ ReceivedSession::Added ReceivedSession::add(TimePoint arrived, const wire::Messa
   const bool has_grown = slot.add(arrived, piece);
   bytes_ += slot.cost();
   if (piece.is_last()) end_ = std::max(end_, piece.index + 1);
-  if (slot.message.payload.size() < piece.size) {
+  if (slot.payload.size() < piece.size) {
     return {has_grown ? Outcome::incomplete : Outcome::duplicate};
   }
 
   slot.complete = true;
   end_ = std::max(end_, piece.index + 1);
-  StoredMessage& message = slot.message;
-  message.content = piece.content;
-  message.accepted = arrived - std::chrono::milliseconds{piece.age_ms};
-  if (piece.lifetime_ms != 0) {
-    message.deadline = message.accepted + std::chrono::milliseconds{piece.lifetime_ms};
-  }
+  slot.message = message_of(arrived, piece, slot.payload);
   advance();
-  return {Outcome::complete, &message};
+  return {Outcome::complete, find(piece.index)};
 }
 
 bool ReceivedSession::Slot::add(TimePoint now, const wire::MessagePiece& piece) {
-  std::vector<std::uint8_t>& payload = message.payload;
   if (piece.content == wire::Content::expired || payload.size() > piece.size) payload.clear();
   size = piece.size;
   if (piece.offset > payload.size()) {
@@ -70,15 +78,23 @@ bool ReceivedSession::Slot::add(TimePoint now, const wire::MessagePiece& piece) 
 }
 
 std::size_t ReceivedSession::Slot::cost() const {
-  std::size_t bytes = StoredMessage::cost(message.payload.size());
+  std::size_t bytes = StoredMessage::cost(payload.size());
   for (const Fragment& fragment : early) bytes += StoredMessage::cost(fragment.bytes.size());
   return bytes;
 }
 
+void ReceivedSession::append(StoredMessage message) {
+  bytes_ += StoredMessage::cost(message.payload.size());
+  message.payload = payloads_.push(message.payload);
+  in_order_.push_back(message);
+  ++next_;
+}
+
 void ReceivedSession::advance() {
-  for (auto at = stored_.find(next_);
-       at != stored_.end() && at->first == next_ && at->second.complete; ++at) {
-    ++next_;
+  for (auto at = stored_.begin(); at != stored_.end() && at->first == next_ && at->second.complete;
+       at = stored_.erase(at)) {
+    bytes_ -= at->second.cost();
+    append(at->second.message);
   }
 }
 
@@ -109,6 +125,16 @@ std::uint64_t ReceivedSession::extend_back(MessageIndex index) {
   const MessageIndex before = std::exchange(first_, index);
   // Freed messages could no longer be told from missing ones.
   if (kept_from_ != before) return before - index;
+  for (MessageIndex at = in_order_from(); const StoredMessage& message : in_order_) {
+    Slot& slot = stored_[at++];
+    slot.payload.assign(message.payload.begin(), message.payload.end());
+    slot.message = {slot.payload, message.accepted, message.deadline, message.content};
+    slot.size = static_cast<std::uint32_t>(slot.payload.size());
+    slot.arrived = message.accepted;
+    slot.complete = true;
+  }
+  in_order_.clear();
+  payloads_ = {};
   kept_from_ = next_ = index;
   return 0;
 }
@@ -128,6 +154,12 @@ void ReceivedSession::discard() {
 
 void ReceivedSession::erase_before(MessageIndex index) {
   kept_from_ = std::max(kept_from_, index);
+  for (MessageIndex at = in_order_from(); at < std::min(index, next_); ++at) {
+    last_freed_ = in_order_.front().accepted;
+    bytes_ -= StoredMessage::cost(in_order_.front().payload.size());
+    in_order_.pop_front();
+    payloads_.pop();
+  }
   while (!stored_.empty() && stored_.begin()->first < index) {
     const Slot& slot = stored_.begin()->second;
     if (slot.complete) last_freed_ = slot.message.accepted;
@@ -160,7 +192,7 @@ void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex from, MessageIn
     if (slot.complete) {
       on_arrived({index}, {index + 1}, slot.arrived);
     } else if (ack.has_offsets) {
-      on_bytes(0, slot.message.payload.size(), slot.arrived);
+      on_bytes(0, slot.payload.size(), slot.arrived);
       std::for_each(slot.early.rbegin(), slot.early.rend(), [&](const Fragment& one) {
         on_bytes(one.offset, one.bytes.size(), one.arrived);
       });
@@ -172,11 +204,13 @@ void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex from, MessageIn
 }
 
 const StoredMessage* ReceivedSession::find(MessageIndex index) const {
+  if (index < next_) return index < in_order_from() ? nullptr : &in_order_[index - in_order_from()];
   const auto at = stored_.find(index);
   return at != stored_.end() && at->second.complete ? &at->second.message : nullptr;
 }
 
 MessageIndex ReceivedSession::first_stored(MessageIndex index) const {
+  if (index < next_ && !in_order_.empty()) return std::max(index, in_order_from());
   for (auto at = stored_.lower_bound(index); at != stored_.end(); ++at) {
     if (at->second.complete) return at->first;
   }

@@ -5,10 +5,12 @@
 #include <gossipod/bytes.h>
 
 #include <cstddef>
+#include <deque>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "swim/multicast/payload_store.h"
 #include "swim/multicast/stored_message.h"
 
 namespace gossipod::swim {
@@ -60,7 +62,9 @@ class ReceivedSession {
   [[nodiscard]] MessageIndex next() const { return next_; }  // all before it have arrived
   [[nodiscard]] MessageIndex end() const { return end_; }    // of the messages known to exist
   [[nodiscard]] bool has_gaps() const { return next_ < end_; }
-  [[nodiscard]] bool is_settled() const { return !has_gaps() && stored_.empty(); }
+  [[nodiscard]] bool is_settled() const {
+    return !has_gaps() && in_order_.empty() && stored_.empty();
+  }
 
  private:
   struct Fragment {
@@ -69,7 +73,8 @@ class ReceivedSession {
     TimePoint arrived{};
   };
   struct Slot {
-    StoredMessage message;
+    StoredMessage message;  // once it is complete
+    std::vector<std::uint8_t> payload;
     std::vector<Fragment> early;  // beyond the end of the payload, by descending offset
     std::uint32_t size = 0;       // of the whole message
     TimePoint arrived{};          // the time of its first byte
@@ -78,10 +83,14 @@ class ReceivedSession {
     bool add(TimePoint now, const wire::MessagePiece& piece);  // false if it kept nothing
     [[nodiscard]] std::size_t cost() const;
   };
+  [[nodiscard]] MessageIndex in_order_from() const { return next_ - in_order_.size(); }
+  void append(StoredMessage message);
   void advance();
   void erase_before(MessageIndex index);
 
-  std::map<MessageIndex, Slot> stored_;
+  std::deque<StoredMessage> in_order_;   // they end before `next_`
+  PayloadStore payloads_;                // for those
+  std::map<MessageIndex, Slot> stored_;  // from `next_` on
   std::optional<TimePoint> last_freed_;
   MessageIndex first_;
   MessageIndex kept_from_;

@@ -56,6 +56,7 @@ void Recipient::on_join(TimePoint now) {
   trust = {};
   progress_at_ = now;
   answered_ = serial_;
+  path_.forget_unanswered();
   poll_due_ = fresh_.index > acked_;
 }
 
@@ -93,9 +94,10 @@ bool Recipient::has_token_of(const wire::AckFrame& ack) const {
   return ack.token == (ack.addressed ? ack_token(token_, who->name()) : wire_token_);
 }
 
-void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
-                       std::size_t packet_bytes) {
-  if (!is_at_or_after(serial_, ack.serial)) return;
+std::optional<PathFeedback> Recipient::on_ack(TimePoint now, TimePoint ack_arrived,
+                                              const wire::AckFrame& ack, const SendWindow& window,
+                                              std::size_t packet_bytes) {
+  if (!is_at_or_after(serial_, ack.serial)) return std::nullopt;
   // A restarted member would discard the rest of its predecessor's backlog.
   const MessageIndex first_new = ack.old ? window.first_new(*ack.old) : 0;
   const MessageIndex next = std::clamp(ack.next, first_new, window.end());
@@ -110,8 +112,18 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   // If only the empty request after a timeout is answered, the progress may be a peer's work.
   const bool frames_arrive = progressed && timeouts_ == 0;
   if (frames_arrive) frame_size_.on_progress();
-  if (!served_ || !is_at_or_after(ack.serial, answered_)) return;
-  measure(now, ack.time_ms);
+  if (!served_ || !is_at_or_after(ack.serial, answered_)) return std::nullopt;
+  const Duration elapsed =
+      std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - ack.time_ms)};
+  measure(elapsed);
+  const Duration waited = now - ack_arrived;
+  const PathWindow::Ack answer{
+      .sent_at = now - elapsed,
+      .round_trip = waited <= elapsed ? elapsed - waited : elapsed,
+      .answered = ack.serial - answered_,
+      .in_flight = serial_ - answered_,
+      .lost_frames = ack.relayed ? std::nullopt : std::optional{ack.lost_frames},
+      .follows_outage = is_silent()};
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (repairs_.settle(ack, timeouts_ > 0) && !frames_arrive) count_failure(now, packet_bytes);
@@ -128,6 +140,7 @@ void Recipient::on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindo
   } else {
     schedule_poll(now, window);
   }
+  return path_.on_ack(now, answer);
 }
 
 void Recipient::advance(MessageIndex next) {
@@ -135,11 +148,9 @@ void Recipient::advance(MessageIndex next) {
   if (fresh_.index < acked_) fresh_ = {acked_};
 }
 
-void Recipient::measure(TimePoint now, std::uint16_t echoed) {
+void Recipient::measure(Duration sample) {
   // The limit keeps a stall of the member from delaying later repairs for long.
-  const Duration sample = std::min<Duration>(
-      std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - echoed)},
-      round_trip_max);
+  sample = std::min(sample, round_trip_max);
   // It rises faster than it falls, because a timeout that is too short causes needless requests.
   if (round_trip_ < Duration{0}) {
     round_trip_ = sample;
@@ -206,7 +217,7 @@ void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
 
 // --- Output
 
-bool Recipient::is_window_open() const { return serial_ - answered_ < window_; }
+bool Recipient::is_window_open() const { return serial_ - answered_ < window_frames(); }
 
 MessageIndex Recipient::send_from(const SendWindow& window) const {
   return std::max(needs_from(), window.begin());
@@ -250,6 +261,7 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   // After a timeout the request is empty, because the path may drop longer frames.
   const bool open = is_window_open() && !(poll_due_ && timeouts_ > 0);
   ++serial_;
+  const bool must_ask = std::exchange(header.wants_ack, false);
   if (fresh_.index < window.begin()) fresh_ = {window.begin()};
   describe(now, header, window);
   stable_sent_ = header.stable;
@@ -273,14 +285,15 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   const bool polls = std::exchange(poll_due_, false);
   if (acked_ >= released && !polls) {  // it only announces `stable`
     answered_ = serial_;
+    path_.forget_unanswered();
     return 0;
   }
   const std::uint32_t unasked = serial_ - last_request_;
   // During repairs, frequent requests make it unlikely that every ack is lost, which would cost a
   // timeout. With a full window, they free its last frames a round trip sooner.
   const bool asks_often = repairs_.is_active() || !is_window_open();
-  const bool is_due = (repairs && repairs_.empty()) || (!confirmed_ && !awaits_ack_) ||
-                      last_requested_at_ <= now - ack_interval || 2 * unasked >= window_ ||
+  const bool is_due = must_ask || (repairs && repairs_.empty()) || (!confirmed_ && !awaits_ack_) ||
+                      last_requested_at_ <= now - ack_interval || 2 * unasked >= window_frames() ||
                       (asks_often && unasked >= ack_frames_min);
   // A probe is likely to be lost, so its request does not take the place of a regular one.
   if (probes) frame.request_ack();

@@ -10,9 +10,11 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 
 #include "swim/members/member_table.h"
 #include "swim/multicast/frame_size.h"
+#include "swim/multicast/path_window.h"
 #include "swim/multicast/repair_plan.h"
 #include "swim/multicast/send_window.h"
 
@@ -40,8 +42,9 @@ class Recipient {
 
   // --- Input
   [[nodiscard]] bool has_token_of(const wire::AckFrame& ack) const;
-  void on_ack(TimePoint now, const wire::AckFrame& ack, const SendWindow& window,
-              std::size_t packet_bytes);
+  // The ack may have waited in the socket since `arrived`. Returns what it shows about congestion.
+  std::optional<PathFeedback> on_ack(TimePoint now, TimePoint arrived, const wire::AckFrame& ack,
+                                     const SendWindow& window, std::size_t packet_bytes);
   // It has all messages before `next`. For an ack of an older release, on_ack() leaves this out.
   void advance(MessageIndex next);
   // Returns true if an ack has just become overdue.
@@ -56,13 +59,21 @@ class Recipient {
   void request_ack() { poll_due_ = true; }
   // Completes `header` for a frame without messages. It does not count as a frame of its own.
   void describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const;
-  // Completes `header` and writes the frame. Returns the number of retransmitted messages.
+  // Completes `header` and writes the frame. It may request an ack even if `header` does not.
+  // Returns the number of retransmitted messages.
   std::size_t write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
                     const SendWindow& window, MessageIndex released);
 
   // Call after write().
   void on_sent(TimePoint now, std::size_t datagram_bytes) {
     frame_size_.on_sent(now, serial_, datagram_bytes);
+    if (answered_ != serial_) path_.on_sent(now, datagram_bytes);
+  }
+  [[nodiscard]] bool has_requested_ack() const { return last_request_ == serial_; }
+  // True if the messages that wait fill about a frame, or more.
+  [[nodiscard]] bool has_backlog(const SendWindow& window, MessageIndex released,
+                                 std::size_t frame_bytes) const {
+    return window.cost_of(fresh_.index, released) > frame_bytes;
   }
   // By how much the next datagram must be shorter than `packet_bytes`.
   [[nodiscard]] std::size_t size_reduction(TimePoint now, std::size_t packet_bytes) const {
@@ -87,6 +98,7 @@ class Recipient {
   [[nodiscard]] bool is_silent() const { return timeouts_ >= 3; }
   // True if it has sent an ack, and so implements multicast.
   [[nodiscard]] bool is_confirmed() const { return confirmed_; }
+  [[nodiscard]] bool has_ever_acked() const { return round_trip_ >= Duration{0}; }
   // True if it is live and may be reachable only by gossip.
   [[nodiscard]] bool needs_gossip() const {
     return live_ && !confirmed_ && (probably_unsupported_ || is_silent());
@@ -135,7 +147,8 @@ class Recipient {
   [[nodiscard]] bool is_window_open() const;
   [[nodiscard]] MessageIndex send_from(const SendWindow& window) const;
   [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
-  void measure(TimePoint now, std::uint16_t echoed);
+  [[nodiscard]] std::uint32_t window_frames() const { return std::min(window_, path_.frames()); }
+  void measure(Duration sample);
   void count_failure(TimePoint now, std::size_t packet_bytes);
   static void add_messages(TimePoint now, wire::FrameWriter& frame, const SendWindow& window,
                            Position& position, MessageIndex limit);
@@ -152,6 +165,7 @@ class Recipient {
   MessageIndex stable_sent_;
   MessageIndex complete_sent_;  // the last `stable` with Coverage::complete
   FrameSize frame_size_;
+  PathWindow path_;
   Incarnation incarnation_;
 
   // Serial numbers of frames. They wrap around.

@@ -2,13 +2,13 @@
 #pragma once
 
 #include <gossipod/limits.h>
+#include <gossipod/swim/types.h>
 #include <gossipod/time.h>
 
 #include <algorithm>
 #include <chrono>
 #include <cstddef>
 #include <cstdint>
-#include <vector>
 
 #include "swim/members/absences.h"
 #include "wire/multicast_frame.h"
@@ -33,13 +33,15 @@ inline constexpr Duration multicast_notice_period = Absences::memory;
 }
 
 struct StoredMessage {
-  std::vector<std::uint8_t> payload{};
+  Bytes payload{};       // borrowed
   TimePoint accepted{};  // by the origin, on this node's clock
   TimePoint deadline = never;
   wire::Content content = wire::Content::broadcast;
 
   // The memory that a message of that size uses.
-  [[nodiscard]] static std::size_t cost(std::size_t size) { return size + 96; }
+  [[nodiscard]] static std::size_t cost(std::size_t size) {
+    return size + multicast_message_overhead;
+  }
 
   [[nodiscard]] wire::MessagePiece piece(TimePoint now, MessageIndex index) const {
     if (now >= deadline) return {.index = index, .content = wire::Content::expired};
@@ -54,6 +56,11 @@ struct StoredMessage {
   // Adds as much of this message from `position` on as fits, and advances it. Returns true if the
   // frame now holds the end of the message.
   bool add_to(wire::FrameWriter& frame, TimePoint now, Position& position) const {
+    if (deadline == never && position.offset == 0 &&
+        frame.add_plain(position.index, content, to_wire_milliseconds(now - accepted), payload)) {
+      ++position.index;
+      return true;
+    }
     const wire::MessagePiece whole = piece(now, position.index);
     // The message may have expired, and the offset may come from an ack.
     const auto rest = frame.add(whole, position.offset < whole.bytes.size() ? position.offset : 0);

@@ -86,8 +86,8 @@ void UserMessages::on_reliable(TimePoint now, const Endpoint& from, const wire::
 }
 
 void UserMessages::send(TimePoint now, OperationId operation, const Peer& to, Bytes payload) {
-  if (payload.size() + 1 > context_.packet_room) {
-    return context_.done(operation, message_too_large(payload.size(), context_.packet_room - 1));
+  if (payload.size() > max_bytes()) {
+    return context_.done(operation, message_too_large(payload.size(), max_bytes()));
   }
   transmitter_.queue(now, {.kind = Intention::Kind::user,
                            .to = to.endpoint,

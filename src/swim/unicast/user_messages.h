@@ -33,6 +33,7 @@ class UserMessages : private UserMessagesParts {
   void on_reliable(TimePoint now, const Endpoint& from, const wire::User& message);
   void send(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
   void send_reliable(TimePoint now, OperationId operation, const Peer& to, Bytes payload);
+  [[nodiscard]] std::size_t max_bytes() const { return context_.packet_room - 1; }  // for send()
 
  private:
   // A datagram that has overtaken the announcement of its sender.

@@ -11,7 +11,7 @@ using namespace std::chrono_literals;
 class RepairPlanTest : public testing::Test {
  protected:
   RepairPlanTest() {
-    for (int i = 0; i < 10; ++i) window.push({{.payload = {1, 2, 3}}});
+    for (int i = 0; i < 10; ++i) window.push({{.payload = as_bytes("abc")}});
   }
   // Returns true if the ack shows that a retransmission was lost.
   bool report(std::uint32_t serial, MessageIndex begin, MessageIndex end) {

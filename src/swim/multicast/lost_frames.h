@@ -1,0 +1,53 @@
+// Counts the frames of an origin that did not reach a receiver. Missing messages would not show
+// that, because a frame that is only overtaken leaves a gap too.
+#pragma once
+
+#include <algorithm>
+#include <cstdint>
+#include <utility>
+
+namespace gossipod::swim {
+
+// The receiver's side. A late frame takes its loss back.
+class LostFrames {
+ public:
+  void on_frame(std::uint32_t token, std::uint32_t serial) {
+    if (std::exchange(token_, token) != token) serial_ = 0;  // its serials begin anew
+    const auto ahead = static_cast<std::int32_t>(serial - serial_);
+    if (ahead > 0) count_ += serial - std::exchange(serial_, serial) - 1;
+    if (ahead < 0) --count_;
+  }
+  [[nodiscard]] std::uint8_t count() const { return static_cast<std::uint8_t>(count_); }
+
+ private:
+  std::uint32_t token_ = 0;
+  std::uint32_t serial_ = 0;  // the highest
+  std::uint32_t count_ = 0;   // wraps around
+};
+
+// The origin's side. On a path that reorders frames, it holds back as many as may still arrive.
+class LossReports {
+ public:
+  // Returns the number of frames that are newly lost.
+  std::uint32_t add(std::uint8_t count) {
+    const int change = (count - std::exchange(count_, count) + 384) % 256 - 128;  // the shorter way
+    if (change < 0) {
+      const int reach = std::max(reach_, -change);
+      in_doubt_ = std::min(in_doubt_ - change + 2 * (reach - reach_), in_doubt_max);
+      reach_ = reach;
+      return 0;
+    }
+    const int excused = std::min(change, in_doubt_);
+    in_doubt_ -= excused;
+    return static_cast<std::uint32_t>(change - excused);
+  }
+
+ private:
+  static constexpr int in_doubt_max = 48;  // a window
+
+  int in_doubt_ = 0;
+  int reach_ = 0;  // the most late frames that one ack has reported
+  std::uint8_t count_ = 0;
+};
+
+}  // namespace gossipod::swim

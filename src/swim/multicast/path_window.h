@@ -1,0 +1,109 @@
+// PathWindow: the frames in flight to one member. It measures them for CongestionControl, and
+// limits them if the bottleneck is on that member's side, where it must not slow down the others.
+#pragma once
+
+#include <gossipod/time.h>
+
+#include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <optional>
+
+#include "swim/multicast/lost_frames.h"
+#include "swim/multicast/queue_delay.h"
+
+namespace gossipod::swim {
+
+// What one ack shows about the frames since the previous one.
+struct PathFeedback {
+  TimePoint first_sent_at{};
+  TimePoint last_sent_at{};
+  Duration excess_delay{};  // of the last one, over the base round trip
+  std::size_t sent_bytes = 0;
+  std::size_t lost_bytes = 0;
+};
+
+class PathWindow {
+ public:
+  [[nodiscard]] std::uint32_t frames() const { return static_cast<std::uint32_t>(frames_); }
+
+  void on_sent(TimePoint now, std::size_t bytes) {
+    if (unanswered_bytes_ == 0) unanswered_since_ = now;
+    unanswered_bytes_ += bytes;
+    ++sent_;
+    if (bytes <= passed_bytes_ + passed_bytes_ / 8) return;
+    last_long_ = sent_;
+    if (!trial_) trial_ = {sent_, bytes};
+  }
+  // No ack will follow for the frames so far.
+  void forget_unanswered() { unanswered_bytes_ = 0; }
+
+  struct Ack {
+    TimePoint sent_at{};  // the frame that it answers
+    Duration round_trip{};
+    std::uint32_t answered = 0;                 // frames
+    std::uint32_t in_flight = 0;                // including those
+    std::optional<std::uint8_t> lost_frames{};  // as in wire::AckFrame, which a relay leaves out
+    bool follows_outage = false;
+  };
+  // The first ack shows nothing, because its round trip may already include a queue.
+  std::optional<PathFeedback> on_ack(TimePoint now, const Ack& ack) {
+    const bool is_first = !base_.is_known();
+    const std::size_t frame_bytes = unanswered_bytes_ / std::max(ack.in_flight, 1U);
+    const PathFeedback feedback{.first_sent_at = unanswered_since_,
+                                .last_sent_at = ack.sent_at,
+                                .excess_delay = base_.add(now, ack.round_trip),
+                                .sent_bytes = frame_bytes * ack.answered,
+                                .lost_bytes = frame_bytes * congested_frames(ack)};
+    unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
+    unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
+    if (is_first) return std::nullopt;
+    queue_.add(feedback.excess_delay);
+    const bool is_queued = queue_.get() > Duration{0};
+    if (is_queued && feedback.lost_bytes > 0 && feedback.first_sent_at >= reduced_at_) {
+      frames_ = std::max(std::min(frames_, static_cast<float>(ack.in_flight)) / 2, frames_min);
+      reduced_at_ = now;
+    } else if (feedback.lost_bytes == 0 || !is_queued) {
+      // Per round trip: one frame, or a quarter if nothing is queued.
+      const float growth = std::max(1 / frames_, is_queued ? 0 : 0.25F);
+      frames_ = std::min(frames_ + growth * static_cast<float>(ack.answered), frames_max);
+    }
+    return feedback;
+  }
+
+ private:
+  struct Trial {
+    std::uint64_t frame = 0;
+    std::size_t bytes = 0;
+  };
+
+  // What an outage or a path for short datagrams has dropped is no sign of congestion.
+  std::uint32_t congested_frames(const Ack& ack) {
+    if (!ack.lost_frames) return 0;
+    const std::uint32_t lost = std::min(losses_.add(*ack.lost_frames), ack.answered);
+    const bool has_long_frame = last_long_ + ack.in_flight > sent_;
+    if (trial_ && trial_->frame + ack.in_flight <= sent_ + ack.answered) {
+      if (lost == 0 && !ack.follows_outage) passed_bytes_ = trial_->bytes;
+      if (passed_bytes_ == trial_->bytes) last_long_ = 0;
+      trial_.reset();
+    }
+    return ack.follows_outage || has_long_frame ? 0 : lost;
+  }
+
+  static constexpr float frames_min = 2;
+  static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
+
+  BaseRoundTrip base_;
+  QueueDelay queue_;
+  LossReports losses_;
+  std::uint64_t sent_ = 0;        // frames
+  std::size_t passed_bytes_ = 0;  // a frame of this size has arrived
+  std::uint64_t last_long_ = 0;   // the last frame that was clearly longer
+  std::optional<Trial> trial_;    // the first such frame in flight
+  std::size_t unanswered_bytes_ = 0;
+  TimePoint unanswered_since_{};
+  TimePoint reduced_at_ = TimePoint::min();
+  float frames_ = frames_max;
+};
+
+}  // namespace gossipod::swim

@@ -1,0 +1,143 @@
+"""A member behind a link of 2 Mbit/s broadcasts faster than that link can carry.
+
+See scenario.py for the options.
+"""
+
+import base64
+import contextlib
+import json
+import os
+import socket
+import subprocess
+import sys
+import threading
+import time
+
+from scenario import case, main
+from support.harness import Missing, until
+from support.network import run
+from support.sandbox import entered
+
+LINK_BYTES_PER_SECOND = 250_000
+MESSAGE_BYTES = 400
+SECONDS = 20
+TCP_PORT = 5201
+
+
+class Link:
+    """A token bucket on the sender's own interface."""
+
+    def __init__(self, network, latency):
+        self.inside = network.inside(0)
+        run(*self.inside, "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
+            "rate", "2mbit", "burst", "4kb", "latency", latency)
+
+    def counters(self):
+        text = subprocess.run([*self.inside, "tc", "-s", "-j", "qdisc", "show", "dev", "eth0"],
+                              stdout=subprocess.PIPE, text=True, check=True).stdout
+        return json.loads(text)[0]
+
+
+class Transfer:
+    """A TCP connection that sends from the first host to the second as fast as it can."""
+
+    def __init__(self, network, algorithm, stack):
+        self.received = 0
+        with entered(network.namespace(1)):
+            listener = stack.enter_context(socket.create_server((network.address(1), TCP_PORT)))
+        with entered(network.namespace(0)):
+            self.sender = stack.enter_context(socket.socket())
+        self.sender.setsockopt(socket.IPPROTO_TCP, socket.TCP_CONGESTION, algorithm.encode())
+        self.sender.connect(listener.getsockname())
+        self.receiver = stack.enter_context(listener.accept()[0])
+        stack.callback(self.sender.shutdown, socket.SHUT_RDWR)
+        for work in (self._send, self._receive):
+            threading.Thread(target=work, daemon=True).start()
+
+    def _send(self):
+        with contextlib.suppress(OSError):
+            while True:
+                self.sender.sendall(bytes(16384))
+
+    def _receive(self):
+        with contextlib.suppress(OSError):
+            while data := self.receiver.recv(65536):
+                self.received += len(data)
+
+
+def deliveries(receivers):
+    return sum(len(node.seen("message")) for node in receivers)
+
+
+def overload(scenario, latency, algorithm=None):
+    """Returns the broadcasts' share of the link, the loss in its queue, and the share of TCP."""
+    sender, *receivers = scenario.cluster.running()
+    link = Link(scenario.network, latency)
+    per_second = 1.25 * LINK_BYTES_PER_SECOND / MESSAGE_BYTES / len(receivers)
+    with contextlib.ExitStack() as stack:
+        transfer = algorithm and Transfer(scenario.network, algorithm, stack)
+        start, sent = time.monotonic(), 0
+        while (elapsed := time.monotonic() - start) < SECONDS:
+            while sent < elapsed * per_second:
+                text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
+                sender.write(f"broadcast {text}")
+                sent += 1
+            time.sleep(0.01)  # paces the load
+        capacity = LINK_BYTES_PER_SECOND * elapsed
+        use = deliveries(receivers) * MESSAGE_BYTES / capacity
+        tcp_use = transfer.received / capacity if transfer else 0
+        counters = link.counters()
+    until(lambda: deliveries(receivers) >= sent * len(receivers), "every message has arrived",
+          sender, patience=90)
+    for node in scenario.cluster.running():
+        if suspicions := node.seen("suspect", since=scenario.marks[node]):
+            raise Missing(f"{node.name} reported {suspicions}")
+    if deliveries(receivers) != sent * len(receivers):
+        raise Missing("a message arrived twice")
+    return use, counters["drops"] / (counters["packets"] + counters["drops"]), tcp_use
+
+
+def alone(scenario, latency):
+    use, loss, _ = overload(scenario, latency)
+    report = f"payload {use:.0%} of the link, loss {loss:.1%}"
+    if use < 0.7 or loss >= 0.1:
+        raise Missing(report)
+    return report
+
+
+def beside_tcp(scenario, latency, algorithm):
+    use, loss, tcp_use = overload(scenario, latency, algorithm)
+    report = f"payload {use:.0%} of the link, TCP {tcp_use:.0%}, loss of both {loss:.1%}"
+    if tcp_use < 0.25 or use < 0.1:
+        raise Missing(report)
+    return report
+
+
+@case(2)
+def one_receiver(scenario):
+    return alone(scenario, "50ms")
+
+
+@case(10)
+def nine_receivers(scenario):
+    return alone(scenario, "50ms")
+
+
+@case(4)
+def long_queue(scenario):
+    return alone(scenario, "1s")
+
+
+@case(4)
+def beside_reno(scenario):
+    """Every kernel has this algorithm, and no common one yields more readily."""
+    return beside_tcp(scenario, "50ms", "reno")
+
+
+@case(10)
+def beside_reno_long_queue(scenario):
+    return beside_tcp(scenario, "200ms", "reno")
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,161 @@
+// A sender that broadcasts faster than a link can carry, in virtual time.
+#include <gtest/gtest.h>
+
+#include <string>
+
+#include "delivery.h"
+
+namespace gossipod::sim {
+namespace {
+
+struct Path {
+  int kbit = 0;  // per second
+  int queue_ms = 0;
+  int round_trip_ms = 0;
+  int receivers = 0;
+  int loss_percent = 0;  // random, in both directions
+
+  [[nodiscard]] double bytes_per_second() const { return 125.0 * kbit; }
+  [[nodiscard]] VirtualBottleneck link() const {
+    return {static_cast<std::uint64_t>(bytes_per_second()),
+            static_cast<std::size_t>(bytes_per_second() * queue_ms / 1000)};
+  }
+};
+
+class Congestion : public Delivery {
+ protected:
+  static constexpr std::size_t message_bytes = 400;
+
+  struct Usage {
+    double use = 0;   // delivered payload, as a share of the link
+    double loss = 0;  // of the sender's packets, in the link's queue
+  };
+
+  void start_on(const Path& path) {
+    const auto configure = [](std::size_t, Config& config) {
+      config.broadcast_bandwidth = 1'000'000'000;
+    };
+    const Duration one_way = path.round_trip_ms * 500us + 100us;
+    start({.members = static_cast<std::size_t>(path.receivers) + 1,
+           .weather = {one_way, one_way + 20us},
+           .configure = configure});
+    world->set_weather({one_way, one_way + 20us, 10U * static_cast<unsigned>(path.loss_percent)});
+  }
+
+  // Member 0 offers one and a half times what the link carries to `flows` members.
+  Usage overload(const Path& path, int flows, Duration span) {
+    const std::uint64_t packets = world->counter(0, Counter::packets_sent);
+    const std::uint64_t dropped = world->loop().tally().congested;
+    const std::size_t received = world->received().size();
+    const double per_tick = 1.5 * path.bytes_per_second() / 100 / message_bytes / flows;
+    double due = 0;
+    for (const TimePoint end = world->now() + span; world->now() < end; world->run_for(10ms)) {
+      for (due += per_tick; due >= 1; --due) send(0, message_bytes);
+    }
+    const double capacity = path.bytes_per_second() * std::chrono::duration<double>(span).count();
+    return {static_cast<double>((world->received().size() - received) * message_bytes) / capacity,
+            static_cast<double>(world->loop().tally().congested - dropped) /
+                static_cast<double>(world->counter(0, Counter::packets_sent) - packets)};
+  }
+
+  void expect_all_delivered(Duration within) {
+    const std::size_t due = senders.size() * (world->size() - 1);
+    EXPECT_TRUE(world->until([&] { return world->received().size() >= due; }, within));
+    expect_exactly_once();
+    EXPECT_EQ(world->count(swim::Event::Kind::suspect), 0U);
+  }
+};
+
+class SlowUplink : public Congestion, public testing::WithParamInterface<Path> {};
+
+TEST_P(SlowUplink, IsUsedWellWithLittleLossAndNoSuspicion) {
+  const Path path = GetParam();
+  start_on(path);
+  world->loop().set_bottlenecks(world->address_of(0), path.link());
+  const Duration span = path.kbit > 100'000 ? 2s : 20s;
+  const Usage usage = overload(path, path.receivers, span);
+  EXPECT_GE(usage.use, 0.7);
+  EXPECT_LT(usage.loss, 0.1);
+  expect_all_delivered(2 * span);
+}
+
+INSTANTIATE_TEST_SUITE_P(
+    Paths, SlowUplink,
+    testing::Values(Path{2000, 50, 0, 1}, Path{2000, 50, 0, 9}, Path{2000, 50, 0, 49},
+                    Path{2000, 400, 0, 1}, Path{2000, 400, 0, 9}, Path{2000, 2000, 0, 49},
+                    Path{2000, 10, 0, 1}, Path{2000, 10, 0, 9}, Path{2000, 50, 100, 4},
+                    Path{2000, 100, 300, 9}, Path{2000, 20, 200, 9}, Path{2000, 50, 20, 9, 5},
+                    Path{256, 200, 20, 4}, Path{512, 1000, 50, 9}, Path{20'000, 50, 100, 9},
+                    Path{20'000, 2, 10, 9}, Path{200'000, 1, 0, 9}, Path{200'000, 20, 2, 19}),
+    [](const auto& test) {
+      const Path& path = test.param;
+      return std::to_string(path.kbit) + "kbit_queue" + std::to_string(path.queue_ms) + "_trip" +
+             std::to_string(path.round_trip_ms) + "_to" + std::to_string(path.receivers) + "_loss" +
+             std::to_string(path.loss_percent);
+    });
+
+TEST_F(Congestion, ABacklogIsNotGossipedToMembersWhoseFirstAcksWereLate) {
+  const Path path{2000, 50, 300, 4};
+  start_on(path);
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0));
+  world->run_for(2s);
+  EXPECT_LT(world->gauges(0).queue_length, 100U);
+  expect_all_delivered(30s);
+}
+
+TEST_F(Congestion, TheRateFollowsALinkThatChanges) {
+  const Path fast{20'000, 50, 10, 4};
+  const Path slow{2000, 50, 10, 4};
+  start_on(fast);
+  for (const Path& path : {slow, fast, slow}) {
+    world->loop().set_bottlenecks(world->address_of(0), path.link());
+    const Usage usage = overload(path, path.receivers, 10s);
+    EXPECT_GE(usage.use, 0.7) << path.kbit;
+    EXPECT_LT(usage.loss, 0.1) << path.kbit;
+  }
+  expect_all_delivered(3min);
+}
+
+TEST_F(Congestion, ASlowReceiverIsNotFloodedAndDoesNotDelayTheOthers) {
+  const Path path{2000, 50, 2, 4};
+  start_on(path);
+  world->loop().set_bottlenecks(world->address_of(1), {}, path.link());
+  const Usage usage = overload(path, 1, 20s);
+  world->run_for(200ms);
+  EXPECT_LT(usage.loss * path.receivers, 0.1);
+  EXPECT_EQ(lacking(2), 0U);
+  EXPECT_LT(lacking(1), senders.size() / 2);
+  expect_all_delivered(20s);
+}
+
+TEST_F(Congestion, ADelayThatVariesByItselfIsNotMistakenForIt) {
+  const Path offered{1600, 0, 10, 1};
+  start_on(offered);
+  double use = 0;
+  constexpr int periods = 200;
+  for (int period = 0; period < periods; ++period) {
+    const Duration one_way = 5ms + rng.below(Duration{30ms});
+    world->set_weather({one_way, one_way});
+    use += overload(offered, 1, 100ms).use / periods;
+  }
+  EXPECT_GE(use, 1.3);
+}
+
+TEST_F(Congestion, AFewMessagesLeaveAtOnce) {
+  start_on({.receivers = 2});
+  for (int i = 0; i < 15; ++i) ASSERT_TRUE(send(0, 1'000));
+  world->run_for(2ms);
+  expect_exactly_once();
+}
+
+TEST_F(Congestion, RandomLossIsNotMistakenForIt) {
+  for (const int loss_percent : {5, 15, 30}) {
+    const Path offered{8000, 0, 20, 9, loss_percent};
+    start_on(offered);
+    const Usage usage = overload(offered, offered.receivers, 20s);
+    EXPECT_GE(usage.use, 1.4) << loss_percent;
+  }
+}
+
+}  // namespace
+}  // namespace gossipod::sim
