@@ -124,6 +124,9 @@ class GOSSIPOD_EXPORT Gossipod {
   // timed_out, stopped.
   Result<Members> wait_until(const std::function<bool(const Members&)>& holds, Duration longest);
 
+  // In a burst of calls, send(), send_to() and the broadcasts return before the message has left
+  // the process: see docs/cpp.md.
+
   // A datagram to a live member: may get lost. unknown_member, too_large.
   Result<void> send(std::string_view member, std::string_view data);
   // The same to an address, whoever is there: also to one that is no member. invalid_address.

@@ -207,6 +207,9 @@ inline constexpr std::size_t multicast_sessions_spare = 4096;
 inline constexpr std::size_t multicast_replies_max = 4096;
 // calls: waiting for capacity in `broadcast_within` and `event_within`. If exceeded: `busy`.
 inline constexpr std::size_t sends_waiting_max = 4096;
+// bytes: messages of a burst that the event loop has not taken yet; an eighth of that for `send`.
+// If exceeded: the call waits for the loop.
+inline constexpr std::size_t send_queue_bytes = 512 << 10;
 
 // --- Replicated state
 //

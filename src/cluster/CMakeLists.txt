@@ -13,6 +13,7 @@ gossipod_layer(cluster UNIT node
     loop/dispatcher.cc loop/loop_clock.cc loop/shared_loop.cc
     members/leader.cc members/members.cc members/members_builder.cc members/rendezvous.cc
     monitoring/member_monitor.cc monitoring/prometheus.cc
+    sending/send_intake.cc sending/send_queue.cc
     state/state_calls.cc
   SERF_SOURCES serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc)
 

@@ -68,6 +68,12 @@ void Commands::fail_sends_after_leave() {
   if (ended) fail_waiting_sends(Error{Errc::left, {}, "the node left while this call was waiting"});
 }
 
+// Sends that wait for capacity keep their order.
+void Commands::grant_credit() {
+  const bool waits = !leaves_.empty() || (waiting_sends_ && !waiting_sends_->empty());
+  intake_.grant(/*multicast=*/!waits && custom_queue_ == nullptr);
+}
+
 void Commands::after_iteration() {
   fail_sends_after_leave();
   // The caller's timeout can end a leave at any time, and its error must give the reason.
@@ -96,6 +102,7 @@ void Commands::send(const PendingPointer<void>& pending, const std::string& memb
   if (found.identity == nullptr || !lives) {
     return pending->complete(Error{Errc::unknown_member, member, "no live member has that name"});
   }
+  if (!reliable) intake_.on_send(member);
   engine_.operate(outcome_to(pending), reliable ? &swim::Node::send_reliable : &swim::Node::send,
                   Peer{found.identity->endpoint(), found.identity->name()}, as_bytes(data));
 }
@@ -103,15 +110,18 @@ void Commands::send(const PendingPointer<void>& pending, const std::string& memb
 void Commands::send_to(const PendingPointer<void>& pending, const Endpoint& to,
                        const std::string& data) {
   if (auto checked = check_message(data); !checked) return pending->complete(checked);
-  if (to.port == 0 || to.is_unspecified()) {
+  if (!is_destination(to)) {
     return pending->complete(
         Error{Errc::invalid_address, to_string(to), "is not a valid destination"});
   }
+  intake_.on_send();
   engine_.operate(outcome_to(pending), &swim::Node::send, Peer{to, {}}, as_bytes(data));
 }
 
 void Commands::broadcast(const PendingPointer<void>& pending, const std::string& data) {
   if (auto checked = check_message(data); !checked) return pending->complete(checked);
+  if (pending->given_up()) return;
+  intake_.on_send();
   if (!custom_queue_)
     return engine_.operate(outcome_to(pending), &swim::Node::broadcast, as_bytes(data));
   if (!engine_.is_open()) return pending->complete(node_stopped());
@@ -136,9 +146,15 @@ void Commands::broadcast_within(const PendingPointer<void>& pending, const std::
 void Commands::send_within(const PendingPointer<void>& pending, Duration longest,
                            CapacityQueue::Attempt attempt) {
   if (!engine_.is_open()) return pending->complete(node_stopped());
+  intake_.on_send();
   const bool retrying = waiting_sends_ != nullptr;
   if (!retrying) waiting_sends_ = std::make_unique<CapacityQueue>();
-  waiting_sends_->add(pending, engine_.now() + bounded(longest), std::move(attempt));
+  waiting_sends_->add(pending, engine_.now() + bounded(longest),
+                      [this, attempt = std::move(attempt)] {
+                        Result<void> outcome = attempt();
+                        if (outcome) grant_credit();  // before the caller can send again
+                        return outcome;
+                      });
   if (!retrying) retry_sends_later();
 }
 

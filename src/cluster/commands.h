@@ -9,8 +9,9 @@
 #include <vector>
 
 #include "base/secret.h"
-#include "cluster/capacity_queue.h"
 #include "cluster/join/join.h"
+#include "cluster/sending/capacity_queue.h"
+#include "cluster/sending/send_intake.h"
 
 namespace gossipod::cluster {
 
@@ -20,14 +21,20 @@ class Commands {
   using KeyChange = Result<void> (session::Keys::*)(Bytes);
 
   // Borrows its arguments. The pointers may be null.
-  Commands(Engine& engine, Timers& timers, Addresses& addresses, Layer* layer,
+  Commands(Engine& engine, Timers& timers, Addresses& addresses, SendIntake& intake, Layer* layer,
            UserBroadcasts* custom_queue)
       : engine_{engine},
         timers_{timers},
         addresses_{addresses},
+        intake_{intake},
         layer_{layer},
         custom_queue_{custom_queue} {}
 
+  [[nodiscard]] static bool is_destination(const Endpoint& to) {
+    return to.port != 0 && !to.is_unspecified();
+  }
+
+  void grant_credit();
   void after_iteration();
   void fail_waiting_sends(const Error& why) {
     if (waiting_sends_) waiting_sends_->fail_all(why);
@@ -67,6 +74,7 @@ class Commands {
   Engine& engine_;
   Timers& timers_;
   Addresses& addresses_;
+  SendIntake& intake_;
   Layer* const layer_;
   UserBroadcasts* const custom_queue_;
   std::vector<PendingPointer<void>> leaves_;

@@ -73,6 +73,11 @@ class Engine {
   [[nodiscard]] swim::Node& machine() const { return session_->machine().node(); }
   // Schedules an iteration, because the state machine was called outside of one.
   void touch();
+  // Runs that iteration now, and flushes it.
+  void finish_iteration() {
+    driver_->on_turn(now(), /*drained=*/false);
+    flush();
+  }
   // Hands this iteration's packets to the kernel.
   void flush() { link_->send({}); }
 

@@ -2,6 +2,7 @@
 
 #include <gossipod/assert.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <string>
 #include <utility>
@@ -15,6 +16,7 @@ namespace gossipod::inline v0 {
 using cluster::Commands;
 using cluster::NodeCore;
 using cluster::Pending;
+using cluster::QueuedSend;
 using cluster::SharedLoop;
 
 // --- Beginning and ending
@@ -140,7 +142,15 @@ Member Gossipod::local_member() const {
 }
 
 Endpoint Gossipod::local_endpoint() const { return local_member().endpoint; }
-Stats Gossipod::stats() const { return impl_->core().published().stats(); }
+
+Stats Gossipod::stats() const {
+  Stats stats = impl_->core().published().stats();
+  if (const cluster::SendQueue* const queue = impl_->core().send_queue()) {
+    std::uint64_t& sent = stats.counters[static_cast<std::size_t>(Counter::user_messages_sent)];
+    sent = std::max(sent, queue->messages_sent());
+  }
+  return stats;
+}
 
 bool Gossipod::isolated() const { return is_running() && stats().isolated != 0; }
 
@@ -227,9 +237,30 @@ Result<void> Gossipod::remove(std::string_view member) {
 
 // --- Messages
 
+bool Gossipod::Impl::hand_over(const QueuedSend& send) {
+  cluster::SendQueue* const queue = core_->send_queue();
+  if (queue == nullptr || forked() || loop_->on_its_thread()) return false;
+  if (send.kind != QueuedSend::Kind::event && !core_->accepts_data(send.data)) return false;
+  const auto offer = queue->offer(send, core_->published().members_epoch());
+  if (offer == cluster::SendQueue::Offer::queued_first) {
+    loop_->post([core = core_->weak_from_this()] {
+      if (const auto held = core.lock()) held->part<cluster::SendIntake>().on_wake_up();
+    });
+  }
+  return offer != cluster::SendQueue::Offer::declined;
+}
+
+bool Gossipod::Impl::has_unpublished_events() const {
+  const cluster::SendQueue* const queue = core_->send_queue();
+  return queue != nullptr && queue->has_unpublished_events() && !loop_->on_its_thread();
+}
+
 Result<void> Gossipod::send(std::string_view member, std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &Commands::send, std::string{member}, std::string{data},
-                     false);
+  const auto impl = impl_;  // as for a call
+  if (impl->hand_over({.kind = QueuedSend::Kind::to_member, .name = member, .data = data}))
+    return {};
+  return impl->call(Impl::answer_timeout, &Commands::send, std::string{member}, std::string{data},
+                    false);
 }
 
 Result<void> Gossipod::send_reliable(std::string_view member, std::string_view data,
@@ -238,16 +269,23 @@ Result<void> Gossipod::send_reliable(std::string_view member, std::string_view d
 }
 
 Result<void> Gossipod::send_to(const Endpoint& to, std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &Commands::send_to, to, std::string{data});
+  const auto impl = impl_;
+  const QueuedSend send{.kind = QueuedSend::Kind::to_address, .to = to, .data = data};
+  if (Commands::is_destination(to) && impl->hand_over(send)) return {};
+  return impl->call(Impl::answer_timeout, &Commands::send_to, to, std::string{data});
 }
 
 Result<void> Gossipod::broadcast(std::string_view data) {
-  return impl_->call(Impl::answer_timeout, &Commands::broadcast, std::string{data});
+  const auto impl = impl_;
+  if (impl->hand_over({.data = data})) return {};
+  return impl->call(Impl::answer_timeout, &Commands::broadcast, std::string{data});
 }
 
 Result<void> Gossipod::broadcast_within(std::string_view data, Duration longest) {
-  return impl_->call(cluster::bounded(longest) + Impl::answer_timeout, &Commands::broadcast_within,
-                     std::string{data}, longest);
+  const auto impl = impl_;
+  if (impl->hand_over({.data = data})) return {};
+  return impl->call(cluster::bounded(longest) + Impl::answer_timeout, &Commands::broadcast_within,
+                    std::string{data}, longest);
 }
 
 std::size_t Gossipod::max_broadcast_bytes() const { return impl_->core().max_broadcast_bytes(); }

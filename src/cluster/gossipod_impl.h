@@ -65,6 +65,11 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
     begin(pending, cancel, bind(pending, command, std::move(arguments)...));
   }
 
+  // Queues the message for the loop if there is credit for it. Otherwise it needs a call().
+  [[nodiscard]] bool hand_over(const cluster::QueuedSend& send);
+  // True if Serf events were handed over that this thread could wait for.
+  [[nodiscard]] bool has_unpublished_events() const;
+
   // The two halves of a call: `command` on the loop's thread, then the outcome.
   template <class Pending>
   void begin(const std::shared_ptr<Pending>& pending, const std::stop_token& cancel,
@@ -77,6 +82,7 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
         loop_->post([pending, core = core_, command = std::move(command)]() mutable {
           // The node ends here or with its face, and not when the loop destroys its tasks.
           const auto held = std::move(core);
+          held->template part<cluster::SendIntake>().settle();
           if (!pending->cancelled()) command(*held);
         });
     if (!posted) pending->complete(why_not());

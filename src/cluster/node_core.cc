@@ -64,6 +64,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.keeps_streams = link.keeps_streams();
   node.stream_ends = [&link](StreamId stream) { return link.ends(stream); };
   node.pool = shared.pool();
+  node.packs_messages = layer_ == nullptr;
   if (config.incarnation_from_clock) node.incarnation = clock_incarnation();
   if (config.state) {
     node.wall_clock = now.time_since_epoch() + loop.wall_clock_ahead().value_or(Duration{0});
@@ -143,6 +144,7 @@ std::function<void(std::string)> NodeCore::on_handler_failure(SharedLoop& shared
 void NodeCore::close() {
   if (!engine_.is_open()) return;
   SharedLoop& shared = engine_.shared();
+  intake_.close();
   published_.set_running(false);
   engine_.close();
   if (publisher_.queue_state_events() && runner_ != nullptr) runner_->wake();
@@ -172,7 +174,9 @@ void NodeCore::sweep() {
 }
 
 void NodeCore::after_iteration(TimePoint now) {
+  commands_.grant_credit();  // before a caller can send again
   const bool arrived = publisher_.publish(now);
+  intake_.on_published();
   if (engine_.machine().poll_seeds()) {
     engine_.shared().post([weak = weak_from_this()] {
       if (const auto core = weak.lock()) core->addresses_.resolve_seeds();

@@ -45,7 +45,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
     if constexpr (std::is_base_of_v<Layer, Part>) {
       return static_cast<Part&>(*layer_);
     } else {
-      return std::get<Part&>(std::tie(*this, engine_, publisher_, addresses_, commands_));
+      return std::get<Part&>(std::tie(*this, engine_, publisher_, addresses_, intake_, commands_));
     }
   }
   // Forgets who does not wait any more.
@@ -59,6 +59,10 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] Published& published() { return published_; }
   [[nodiscard]] const PublishedStates* states() const { return publisher_.states(); }  // or null
   [[nodiscard]] EventQueue& events() { return *publisher_.events(); }
+  [[nodiscard]] SendQueue* send_queue() const { return intake_.queue(); }  // or null
+  [[nodiscard]] bool accepts_data(std::string_view data) const {
+    return !layer_ || layer_->check_message(data);
+  }
   [[nodiscard]] bool has_handler() const { return parts_.handler != nullptr; }
   [[nodiscard]] std::uint16_t bind_port() const { return bind_port_; }
   [[nodiscard]] std::size_t max_broadcast_bytes() const { return max_broadcast_bytes_; }
@@ -81,7 +85,9 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   Timers timers_;
   Publisher publisher_{engine_, published_, layer_.get(), has_handler()};
   Addresses addresses_{engine_};
-  Commands commands_{engine_, timers_, addresses_, layer_.get(), parts_.user_broadcasts.get()};
+  SendIntake intake_{engine_, timers_, published_, layer_.get()};
+  Commands commands_{engine_, timers_,      addresses_,
+                     intake_, layer_.get(), parts_.user_broadcasts.get()};
   std::shared_ptr<HandlerRunner> runner_;  // none: no handler, or not begun
 };
 

@@ -54,8 +54,15 @@ class Layer {
   virtual void remove(const PendingPointer<void>& pending, const std::string& member) = 0;
   // Persists the keyring after a local change.
   virtual void store_keys(const PendingPointer<void>& pending) = 0;
+  // On any thread, at any time.
   [[nodiscard]] virtual Result<void> check_message(std::string_view data) const = 0;
   [[nodiscard]] virtual Result<void> check_metadata(std::string_view metadata) const = 0;
+
+  // --- Events that callers admit on their own threads: see SendIntake. Only before close().
+  [[nodiscard]] virtual std::size_t max_event_bytes() const = 0;  // when encoded
+  [[nodiscard]] virtual bool admits_events() const = 0;
+  virtual void send_admitted_event(TimePoint admitted_at, std::string_view name,
+                                   std::string_view payload, bool coalesce) = 0;
 };
 
 class Protocol {

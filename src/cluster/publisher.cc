@@ -53,11 +53,11 @@ bool Publisher::publish(TimePoint now) {
       continue;
     }
     if (event->kind == swim::Event::Kind::join) notice_serf(now, *event->who);
-    if (!events_->push(to_waiting(std::move(*event)))) {
-      published_.counters().add(Counter::user_messages_dropped);
-    }
+    published_.counters().add(Counter::user_messages_dropped,
+                              events_->push_all(to_waiting(std::move(*event))));
     arrived = true;
   }
+  if (arrived && events_->is_reader_behind(now)) engine_.machine().slow_down_senders(now);
   arrived = queue_state_events() || arrived;
   // Calls complete last, so that a caller finds the events of what its call has done.
   complete_state_writes();

@@ -9,7 +9,8 @@ bool Broadcaster::sends_directly() const {
          context_.node.live_members() <= limits::serf_told_directly_max;
 }
 
-Result<void> Broadcaster::send(const std::string& message, LamportTime ltime, TimePoint deadline) {
+Result<void> Broadcaster::send(const std::string& message, LamportTime ltime, TimePoint deadline,
+                               std::optional<TimePoint> admitted_at) {
   const TimePoint now = context_.now;
   if (!context_.node.uses_multicast()) {
     context_.enqueue(queue_, as_bytes(message), {}, deadline, Sending{now});
@@ -18,9 +19,12 @@ Result<void> Broadcaster::send(const std::string& message, LamportTime ltime, Ti
   // An occasional message is gossiped too, which masks a lost packet without a timeout.
   const bool quiet =
       context_.last_message_at <= now - context_.config.gossip_interval && queue_.is_short();
-  return context_.node.multicast(
-      now, as_bytes(message),
-      {.deadline = deadline, .also_gossip = quiet, .sink = this, .tag = ltime});
+  return context_.node.multicast(now, as_bytes(message),
+                                 {.deadline = deadline,
+                                  .also_gossip = quiet,
+                                  .sink = this,
+                                  .tag = ltime,
+                                  .admitted_at = admitted_at});
 }
 
 void Broadcaster::add_copy(TimePoint now, const swim::GossipCopy& copy, LamportTime ltime) {
@@ -76,11 +80,13 @@ TimePoint Broadcaster::next_deadline() const {
 }
 
 bool Broadcaster::is_overloaded(LamportTime ltime) const {
-  if (queue_.size() < limits::serf_history || context_.node.live_members() <= 1) return false;
+  // A push-pull can overtake the direct messages that are on their way.
+  const std::size_t lead_max = limits::serf_history - (sends_directly() ? burst : 0);
+  if (queue_.size() < lead_max || context_.node.live_members() <= 1) return false;
   if (!context_.node.uses_multicast()) return true;
   if (!context_.node.needs_gossip() || !reachable_) return false;
   if (!sends_directly()) return true;
-  return !waiting_.empty() && ltime - waiting_.front().ltime >= limits::serf_history;
+  return !waiting_.empty() && ltime - waiting_.front().ltime >= lead_max;
 }
 
 }  // namespace gossipod::serf

@@ -20,7 +20,8 @@ class Broadcaster final : private swim::GossipSink {
  public:
   Broadcaster(Context& context, BroadcastQueue& queue) : context_{context}, queue_{queue} {}
 
-  Result<void> send(const std::string& message, LamportTime ltime, TimePoint deadline = never);
+  Result<void> send(const std::string& message, LamportTime ltime, TimePoint deadline = never,
+                    std::optional<TimePoint> admitted_at = {});
   // Sends what the rate limit allows.
   void flush();
   [[nodiscard]] TimePoint next_deadline() const;

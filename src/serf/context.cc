@@ -143,7 +143,18 @@ void Context::record(Snapshot::Clock clock, LamportTime used) {
   LamportTime& recorded = recorded_[static_cast<std::size_t>(clock)];
   if (used <= recorded) return;
   recorded = used;
-  snapshot_lines += Snapshot::line(clock, used);
+  // Of a stream of events, only the last needs a line.
+  if (clock == Snapshot::Clock::event) {
+    has_unwritten_event_ = true;
+  } else {
+    snapshot_lines += Snapshot::line(clock, used);
+  }
+}
+
+void Context::write_event_clock() {
+  constexpr auto clock = Snapshot::Clock::event;
+  if (!std::exchange(has_unwritten_event_, false)) return;
+  snapshot_lines += Snapshot::line(clock, recorded_[static_cast<std::size_t>(clock)]);
 }
 
 }  // namespace gossipod::serf

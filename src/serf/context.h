@@ -64,6 +64,7 @@ class Context {
   void drop(std::string_view what, std::string_view reason);
   void record(std::string_view name, const Endpoint& at, Status status);
   void record(Snapshot::Clock clock, LamportTime used);
+  void write_event_clock();  // to `snapshot_lines`
 
   const Config config;  // without keys
   const Options options;
@@ -90,6 +91,7 @@ class Context {
   std::map<swim::OperationId, Done> operations_;
   swim::OperationId next_operation_ = first_operation;
   std::array<LamportTime, 3> recorded_{};  // by Snapshot::Clock
+  bool has_unwritten_event_ = false;
 };
 
 }  // namespace gossipod::serf

@@ -279,6 +279,7 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
 
 // Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
 void Machine::leave(Done done, Peers peers) {
+  context_.write_event_clock();
   if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
@@ -329,10 +330,16 @@ void Machine::set_tags(const Tags& tags, Done done) {
   node().set_metadata(context_.now, context_.operation(std::move(done)), *metadata);
 }
 
-Result<void> Machine::event(std::string_view name, std::string_view payload, bool coalesce) {
-  auto sent = events_.send(name, payload, coalesce);
+Result<void> Machine::event(std::string_view name, std::string_view payload, bool coalesce,
+                            std::optional<TimePoint> admitted_at) {
+  auto sent = events_.send(name, payload, coalesce, admitted_at);
   flush_broadcasters();
   return sent;
+}
+
+bool Machine::admits_events() const {
+  return !context_.leaving && context_.node.live_members() > 1 &&
+         context_.node.members_without_multicast().empty();
 }
 
 Result<void> Machine::query(std::string_view name, std::string_view payload,

@@ -53,7 +53,11 @@ class Machine final : private swim::Delegate {
   void leave(Done done, Peers peers = Peers::forget);
   void force_leave(const std::string& member, bool prune, Done done);
   void set_tags(const Tags& tags, Done done);
-  Result<void> event(std::string_view name, std::string_view payload, bool coalesce);
+  // `admitted_at` is as in swim::MulticastOptions.
+  Result<void> event(std::string_view name, std::string_view payload, bool coalesce,
+                     std::optional<TimePoint> admitted_at = {});
+  // True if only swim::Node::multicast_credit() limits events.
+  [[nodiscard]] bool admits_events() const;
   Result<void> query(std::string_view name, std::string_view payload, const QueryOptions& options,
                      Queries::OnReply on_reply);
   Result<void> respond(QueryId query, std::string_view payload) {
@@ -72,6 +76,7 @@ class Machine final : private swim::Delegate {
   // The node's events, except Serf's messages and the outcomes of internal operations.
   [[nodiscard]] std::optional<swim::Event> poll_node_event() { return node_events_.pop(); }
   [[nodiscard]] std::string take_snapshot_lines() {
+    context_.write_event_clock();
     return std::exchange(context_.snapshot_lines, {});
   }
 

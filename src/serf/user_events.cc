@@ -16,7 +16,8 @@ UserEvents::UserEvents(Context& context, Broadcaster& broadcaster, const Snapsho
   if (snapshot.event_time > 0 || !snapshot.members.empty()) allow_replay();
 }
 
-Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce) {
+Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce,
+                              std::optional<TimePoint> admitted_at) {
   const std::size_t limit = context_.options.user_event_size_limit;
   const auto exceeds = [&](const std::string& what, const char* when) {
     return Error{Errc::too_large,
@@ -27,12 +28,12 @@ Result<void> UserEvents::send(std::string_view name, std::string_view payload, b
   const UserEvent event{clock_.time(), name, payload_of(payload), coalesce};
   const std::string message = encode(event);
   if (message.size() > limit) return exceeds("encoded user event", "after encoding");
-  if (broadcaster_.is_overloaded(event.ltime)) {
+  if (!admitted_at && broadcaster_.is_overloaded(event.ltime)) {
     context_.reporter.count(Counter::broadcasts_refused);
     return Error{Errc::busy, {}, "too many events are queued for gossip; lower the event rate"};
   }
-  auto sent = broadcaster_.send(message, event.ltime);
-  if (sent) deliver(event, Copy::of(Path::local, context_.now));
+  auto sent = broadcaster_.send(message, event.ltime, never, admitted_at);
+  if (sent) deliver(event, Copy::of(Path::local, admitted_at.value_or(context_.now)));
   return sent;
 }
 

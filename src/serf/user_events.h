@@ -19,7 +19,9 @@ class UserEvents {
  public:
   UserEvents(Context& context, Broadcaster& broadcaster, const Snapshot& snapshot);
 
-  Result<void> send(std::string_view name, std::string_view payload, bool coalesce);
+  // `admitted_at` is as in swim::MulticastOptions.
+  Result<void> send(std::string_view name, std::string_view payload, bool coalesce,
+                    std::optional<TimePoint> admitted_at);
   // Queues a new gossiped event for forwarding.
   void take(const UserEvent& event, Bytes encoded, const Copy& copy);
   // Call at the beginning of each turn of the event loop.

@@ -16,6 +16,9 @@
 //   make_notice(item, count)    which must keep its address when the item moves
 //   coalesce(items)           for push(): shortens the membership events
 //   change_of(item)           for push_state(): the StateChanged, also at a fixed address
+//   count(item)               optional: the number of messages in an item. They are taken one by
+//   drop_first, split_first     one: to_value() returns the first, and drop_first() its cost
+//   overwrite(value, item)      like to_value(), in the memory of an earlier value, if it can
 //
 // Threads: the producer's functions on the loop's, all others on any.
 #pragma once
@@ -26,6 +29,7 @@
 
 #include <algorithm>
 #include <atomic>
+#include <chrono>
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
@@ -71,31 +75,27 @@ class EventChannel {
   // --- Producer
 
   // Returns false if a message was dropped.
-  [[nodiscard]] bool push(Item item) {
+  [[nodiscard]] bool push(Item item) { return push_all(std::move(item)) == 0; }
+
+  // Returns the number of the item's messages that were dropped.
+  [[nodiscard]] std::size_t push_all(Item item) {
     const Lock lock{mutex_};
-    if (closed_) return true;
-    const Role role = Policy::role(item);
-    if (!is_limited(role)) {
-      append(std::move(item));
-      if (members_ > merge_at_) coalesce();
-      return true;
+    if (closed_) return 0;
+    std::size_t dropped = 0;
+    if constexpr (packs) {
+      while (Policy::count(item) > 1 && message_bytes_ + Policy::cost(item) > message_bytes_max_) {
+        dropped += add(Policy::split_first(item)) ? 0 : 1;
+      }
     }
-    if (has_room(item)) {
-      // A notice keeps its sender, by which a reader of two queues recognizes its copy.
-      last_notice_ = nullptr;
-      append(std::move(item));
-      return true;
-    }
-    // Consecutive drops share one notice, so the notices are bounded by the messages that fit.
-    const std::uint64_t count = role == Role::notice ? Policy::notice_of(item).missed : 1;
-    if (last_notice_ != nullptr) {
-      last_notice_->missed += count;
-    } else {
-      Policy::make_notice(item, count);
-      last_notice_ = &Policy::notice_of(item);
-      append(std::move(item));
-    }
-    return role == Role::notice;
+    return dropped + (add(std::move(item)) ? 0 : 1);
+  }
+
+  // True if the messages take more than half of their limit although the application is reading.
+  [[nodiscard]] bool is_reader_behind(TimePoint now) {
+    const Lock lock{mutex_};
+    if (message_bytes_ <= message_bytes_max_ / 2) return false;
+    if (std::exchange(was_read_, false)) read_at_ = now;
+    return read_at_ > now - std::chrono::seconds{1};
   }
 
   // For messages that have no `missed` event. Returns false if there is no room.
@@ -149,6 +149,7 @@ class EventChannel {
     if (!keep) kept_.clear();
     if (!keep || Policy::released_on_loop) {
       for (; next_ < items_.size(); ++next_) {
+        while (keep && has_several(items_[next_])) kept_.push_back(take_first(items_[next_]));
         discount(items_[next_]);
         if (keep) kept_.push_back(policy_.to_value(items_[next_]));
         items_[next_] = {};  // a message may be large
@@ -163,6 +164,18 @@ class EventChannel {
   // --- Consumers
 
   [[nodiscard]] std::optional<Value> pop() { return take(Lock{mutex_}); }
+
+  // The same, but it may reuse the memory of the previous value.
+  void pop_into(std::optional<Value>& value) {
+    Lock lock{mutex_};
+    if constexpr (packs) {
+      const bool has_several_next = next_ < items_.size() && has_several(items_[next_]);
+      if (value && has_several_next && Policy::overwrite(*value, items_[next_])) {
+        return drop_first(items_[next_]);
+      }
+    }
+    value = take(std::move(lock));
+  }
 
   // Blocks while another thread runs the loop. Returns nullopt on timeout, or once it is closed.
   [[nodiscard]] std::optional<Value> pop(Duration longest) {
@@ -210,6 +223,7 @@ class EventChannel {
 
  private:
   using Lock = std::unique_lock<std::mutex>;
+  static constexpr bool packs = requires(const Item& item) { Policy::count(item); };
   static constexpr std::size_t idle_capacity_max = 64;
   static constexpr std::size_t short_message_max = 1024;
 
@@ -230,6 +244,32 @@ class EventChannel {
     return closed_ || !empty();
   }
 
+  // Returns false if a message was dropped.
+  bool add(Item item) {
+    const Role role = Policy::role(item);
+    if (!is_limited(role)) {
+      append(std::move(item));
+      if (members_ > merge_at_) coalesce();
+      return true;
+    }
+    if (has_room(item)) {
+      // A notice keeps its sender, by which a reader of two queues recognizes its copy.
+      last_notice_ = nullptr;
+      append(std::move(item));
+      return true;
+    }
+    // Consecutive drops share one notice, so the notices are bounded by the messages that fit.
+    const std::uint64_t count = role == Role::notice ? Policy::notice_of(item).missed : 1;
+    if (last_notice_ != nullptr) {
+      last_notice_->missed += count;
+    } else {
+      Policy::make_notice(item, count);
+      last_notice_ = &Policy::notice_of(item);
+      append(std::move(item));
+    }
+    return role == Role::notice;
+  }
+
   // A single message always fits. Otherwise a large one would be lost each time it is sent.
   [[nodiscard]] bool has_room(const Item& message) {
     const std::size_t most = message_bytes_max_ * (Policy::role(message) == Role::message ? 1 : 2);
@@ -241,9 +281,10 @@ class EventChannel {
   void append(Item item) {
     if (items_.size() == items_.capacity() && next_ > items_.size() / 2) erase_taken();
     (is_limited(Policy::role(item)) ? message_bytes_ : members_) += Policy::cost(item);
+    const bool several = has_several(item);
     items_.push_back(std::move(item));
     show_readiness();
-    arrived_.notify_one();
+    several ? arrived_.notify_all() : arrived_.notify_one();
   }
 
   // Undoes the accounting for an item that leaves the queue.
@@ -278,6 +319,24 @@ class EventChannel {
     show_readiness();
   }
 
+  [[nodiscard]] static bool has_several(const Item& item) {
+    if constexpr (packs) return Policy::count(item) > 1;
+    return false;
+  }
+
+  Value take_first(Item& item) {
+    Value value = policy_.to_value(item);
+    drop_first(item);
+    return value;
+  }
+
+  void drop_first(Item& item) {
+    if constexpr (packs) {
+      message_bytes_ -= Policy::drop_first(item);
+      was_read_ = true;
+    }
+  }
+
   std::optional<Value> take(Lock lock) {
     skip_expired();
     if (empty()) return std::nullopt;
@@ -287,6 +346,8 @@ class EventChannel {
       show_readiness();
       return value;
     }
+    if (has_several(items_[next_])) return take_first(items_[next_]);
+    was_read_ = true;
     Item& item = items_[next_++];
     discount(item);
     show_readiness();
@@ -352,6 +413,8 @@ class EventChannel {
   std::atomic<bool> has_waiters_{false};
   std::atomic<bool> taken_any_{false};
   bool closed_ = false;
+  bool was_read_ = false;  // since `read_at_`
+  TimePoint read_at_ = TimePoint::min();
 };
 
 }  // namespace gossipod::cluster

@@ -3,6 +3,7 @@
 
 #include <gossipod/event.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 #include <vector>
@@ -28,7 +29,23 @@ struct NodeEventPolicy {
   }
   static std::size_t cost(const Item& item) {
     if (!item.is_about_messages()) return 1;
-    return sizeof item + sizeof(Notice) + item.more->data.size() + item.more->sender_name.size();
+    return count(item) * overhead(item) + item.payload_bytes();
+  }
+  static std::size_t count(const Item& item) {
+    return item.kind == Event::Kind::message ? std::max<std::size_t>(item.more->packed, 1) : 1;
+  }
+  static std::size_t overhead(const Item& item) {
+    return sizeof item + sizeof(Notice) + item.more->sender_name.size();
+  }
+  static std::size_t drop_first(Item& item) { return overhead(item) + item.drop_first_message(); }
+  static Item split_first(Item& item) { return split_first_message(item); }
+  static bool overwrite(Event& event, const Item& item) {
+    if (event.kind != Event::Kind::message || item.kind != Event::Kind::message) return false;
+    event.from = item.more->from;
+    event.reliable = item.more->reliable;
+    if (event.sender_name != item.more->sender_name) event.sender_name = item.more->sender_name;
+    event.data.assign(as_text(item.payload()));
+    return true;
   }
   static Event to_value(const Item& item) { return to_event(item); }
   static Notice& notice_of(Item& item) { return *item.more; }

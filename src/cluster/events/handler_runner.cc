@@ -1,6 +1,7 @@
 #include "cluster/events/handler_runner.h"
 
 #include <exception>
+#include <optional>
 #include <utility>
 
 namespace gossipod::cluster {
@@ -42,19 +43,15 @@ void BasicHandlerRunner<Handler, Queue>::wake() {
 
 template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::run() {
+  std::shared_ptr<Handler> handler;  // stop() lets go of it, perhaps in one of these calls
   {
     const std::lock_guard lock{mutex_};
     if (stopped_ || taken_over_) return;
     running_on_ = ran_on_ = std::this_thread::get_id();
+    handler = handler_;
   }
-  bool more = true;
-  for (std::size_t i = 0; more && i < events_per_task; ++i) {
-    const auto event = queue_->pop();
-    more = event.has_value();
-    if (more) handle(*event);
-    const std::lock_guard lock{mutex_};
-    more = more && !stopped_;
-  }
+  handle_some(*handler);
+  handler = nullptr;
   {
     const std::lock_guard lock{mutex_};
     running_on_ = {};
@@ -74,12 +71,27 @@ void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
     if (stopped_) return;
     handler = handler_;
   }
+  call(*handler, event);
+}
+
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::handle_some(Handler& handler) {
+  std::optional<typename Queue::Value> event;
+  for (std::size_t i = 0; i < events_per_task && !stopped_; ++i) {
+    queue_->pop_into(event);
+    if (!event || stopped_) return;
+    call(handler, *event);
+  }
+}
+
+template <class Handler, class Queue>
+void BasicHandlerRunner<Handler, Queue>::call(Handler& handler, const auto& event) {
 #if defined(__cpp_exceptions)
   try {
     if constexpr (std::is_convertible_v<decltype(event), Node*>) {
-      handler->on_start(*event);
+      handler.on_start(*event);
     } else {
-      handler->on_event(event);
+      handler.on_event(event);
     }
   } catch (const std::exception& error) {
     on_failure_(error.what());
@@ -87,7 +99,7 @@ void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
     on_failure_("an exception not derived from std::exception");
   }
 #else
-  call_handler(*handler, event);
+  call_handler(handler, event);
 #endif
 }
 

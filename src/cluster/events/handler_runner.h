@@ -11,6 +11,7 @@
 #include <gossipod/event.h>
 #include <gossipod/serf.h>
 
+#include <atomic>
 #include <chrono>
 #include <condition_variable>
 #include <cstddef>
@@ -64,6 +65,8 @@ class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunne
   void handle_the_last(std::unique_lock<std::mutex>& lock, bool here);
   void run();
   void handle(const auto& event);
+  void call(Handler& handler, const auto& event);
+  void handle_some(Handler& handler);
 
   const std::shared_ptr<Queue> queue_;
   const Executor executor_;
@@ -75,8 +78,8 @@ class BasicHandlerRunner : public std::enable_shared_from_this<BasicHandlerRunne
   std::thread::id ran_on_;      // the last task
   bool held_ = false;
   bool scheduled_ = false;
-  bool taken_over_ = false;  // by stop(): tasks do nothing any more
-  bool stopped_ = false;
+  bool taken_over_ = false;           // by stop(): tasks do nothing any more
+  std::atomic<bool> stopped_{false};  // changed only under the lock
 };
 
 using HandlerRunner = BasicHandlerRunner<EventHandler, EventQueue>;

@@ -60,11 +60,26 @@ WaitingEvent to_waiting(swim::Event&& event) {
     waiting.more->confirmations = event.confirmations;
     waiting.more->from = event.from;
     waiting.more->sender_name = std::move(event.sender_name);
-    waiting.more->data = std::move(event.payload);
+    // Spare capacity would not count against the limit of the queue.
+    const bool is_sparse = event.payload.size() < event.payload.capacity() / 4 * 3;
+    waiting.more->data = is_sparse ? std::vector{event.payload} : std::move(event.payload);
+    waiting.more->packed = static_cast<std::uint16_t>(event.packed);
     waiting.more->reliable = event.reliable;
     waiting.more->missed = event.missed;
   }
   return waiting;
+}
+
+WaitingEvent split_first_message(WaitingEvent& waiting) {
+  WaitingEvent first;
+  first.kind = Event::Kind::message;
+  first.more = std::make_unique<WaitingEvent::More>();
+  first.more->from = waiting.more->from;
+  first.more->sender_name = waiting.more->sender_name;
+  const Bytes payload = waiting.payload();
+  first.more->data.assign(payload.begin(), payload.end());
+  waiting.drop_first_message();
+  return first;
 }
 
 Event to_event(const WaitingEvent& waiting) {
@@ -86,7 +101,7 @@ Event to_event(const WaitingEvent& waiting) {
   event.confirmations = more.confirmations;
   event.from = more.from;
   event.sender_name.append(more.sender_name);
-  event.data.append(as_text(more.data));
+  event.data.append(as_text(waiting.payload()));
   event.reliable = more.reliable;
   event.missed = more.missed;
   if (more.change) event.state = *more.change;

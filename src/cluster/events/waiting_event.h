@@ -17,6 +17,8 @@
 #include <string>
 #include <vector>
 
+#include "swim/common/packed_messages.h"
+
 namespace gossipod::cluster {
 
 struct WaitingEvent {
@@ -31,6 +33,8 @@ struct WaitingEvent {
     std::uint64_t missed = 0;
     std::unique_ptr<StateChanged> change;
     bool reliable = false;
+    std::uint16_t packed = 0;       // unless 0, so many messages are left in `data`,
+    std::uint32_t packed_from = 0;  // from this offset on
   };
   swim::IdentityRef who;
   std::unique_ptr<More> more;
@@ -40,6 +44,21 @@ struct WaitingEvent {
   Cause cause = Cause::unknown;
   Evidence evidence = Evidence::none;
 
+  // The first message, and the size of all.
+  [[nodiscard]] Bytes payload() const {
+    return more->packed == 0
+               ? more->data
+               : swim::first_packed_message(Bytes{more->data}.subspan(more->packed_from));
+  }
+  [[nodiscard]] std::size_t payload_bytes() const {
+    return more->data.size() - more->packed_from - more->packed * swim::packed_header_bytes;
+  }
+  std::size_t drop_first_message() {  // returns its size
+    const std::size_t size = payload().size();
+    more->packed_from += static_cast<std::uint32_t>(swim::packed_header_bytes + size);
+    --more->packed;
+    return size;
+  }
   [[nodiscard]] bool is_about_messages() const {
     return kind == Event::Kind::message || kind == Event::Kind::missed;
   }
@@ -48,6 +67,8 @@ static_assert(sizeof(WaitingEvent) <= 24);
 
 // Neither done nor pong: those are nobody's events.
 [[nodiscard]] WaitingEvent to_waiting(swim::Event&& event);
+// Removes the first of several packed messages, and returns it as an event of its own.
+[[nodiscard]] WaitingEvent split_first_message(WaitingEvent& waiting);
 [[nodiscard]] Event to_event(const WaitingEvent& waiting);
 
 }  // namespace gossipod::cluster

@@ -26,6 +26,7 @@ class Published {
   }
   void set_running(bool running) { running_.store(running, std::memory_order_release); }
   void set_members(Members members) {
+    members_epoch_ = members.epoch();
     const std::lock_guard lock{mutex_};
     std::swap(members_, members);  // the old ones go without the lock, after this call
   }
@@ -42,6 +43,7 @@ class Published {
     const std::lock_guard lock{mutex_};
     return members_;
   }
+  [[nodiscard]] std::uint64_t members_epoch() const { return members_epoch_; }
   [[nodiscard]] Stats stats() const {
     Stats stats;
     for (std::size_t i = 0; i < counter_count; ++i) {
@@ -57,6 +59,7 @@ class Published {
  private:
   mutable std::mutex mutex_;
   Members members_;
+  std::atomic<std::uint64_t> members_epoch_{0};
   Counters counters_;
   std::array<std::atomic<std::uint64_t>, gauge_table.size()> gauges_{};  // in its order
   std::atomic<bool> running_{false};

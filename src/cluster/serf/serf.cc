@@ -51,6 +51,14 @@ class Serf::Impl {
     return below().call(no_timeout, &SerfCore::evaluate<T, Read>, reader).value_or(T{});
   }
 
+  [[nodiscard]] bool hand_over_event(std::string_view name, std::string_view payload,
+                                     bool coalesce) const {
+    return below().hand_over({.kind = cluster::QueuedSend::Kind::event,
+                              .coalesce = coalesce,
+                              .name = name,
+                              .data = payload});
+  }
+
   [[nodiscard]] SerfCore::QueryHandle new_query() const {
     Query query;
     query.state_ = std::make_shared<Query::State>();
@@ -165,14 +173,18 @@ Result<void> Serf::force_leave(std::string_view member, bool prune) {
 Result<void> Serf::set_tags(const serf::Tags& tags) { return set_tags_within(tags, no_timeout); }
 
 Result<void> Serf::event(std::string_view name, std::string_view payload, bool coalesce) {
-  return impl_->below().call(no_timeout, &SerfCore::event, std::string{name}, std::string{payload},
-                             coalesce);
+  const auto impl = impl_;
+  if (impl->hand_over_event(name, payload, coalesce)) return {};
+  return impl->below().call(no_timeout, &SerfCore::event, std::string{name}, std::string{payload},
+                            coalesce);
 }
 
 Result<void> Serf::event_within(std::string_view name, std::string_view payload, bool coalesce,
                                 Duration longest) {
-  return impl_->below().call(no_timeout, &SerfCore::event_within, std::string{name},
-                             std::string{payload}, coalesce, longest);
+  const auto impl = impl_;
+  if (impl->hand_over_event(name, payload, coalesce)) return {};
+  return impl->below().call(no_timeout, &SerfCore::event_within, std::string{name},
+                            std::string{payload}, coalesce, longest);
 }
 
 Result<Serf::Query> Serf::query(std::string_view name, std::string_view payload,
@@ -210,6 +222,11 @@ Result<serf::KeyReport> Serf::keys_within(serf::KeyAction action, Bytes key, Dur
 std::optional<serf::Event> Serf::next_event(Duration longest) {
   const auto impl = impl_;
   if (!impl->gives_events()) return std::nullopt;
+  // A caller finds the events of its own calls.
+  if (impl->below().has_unpublished_events()) {
+    if (auto event = impl->core().events().pop()) return event;
+    static_cast<void>(impl->read([](const serf::Machine& /*machine*/) { return true; }));
+  }
   return impl->core().events().pop(impl->node().impl_->loop(), longest);
 }
 

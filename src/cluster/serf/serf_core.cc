@@ -1,5 +1,6 @@
 #include "cluster/serf/serf_core.h"
 
+#include <gossipod/assert.h>
 #include <gossipod/limits.h>
 
 #include <utility>
@@ -123,6 +124,7 @@ void SerfCore::set_tags(const PendingPointer<void>& pending, const serf::Tags& t
 
 void SerfCore::event(const PendingPointer<void>& pending, std::string_view name,
                      std::string_view payload, bool coalesce) {
+  core_->part<SendIntake>().on_send();
   evaluate(pending, [&](serf::Machine& machine) { return machine.event(name, payload, coalesce); });
 }
 
@@ -130,6 +132,12 @@ void SerfCore::event_within(const PendingPointer<void>& pending, const std::stri
                             const std::string& payload, bool coalesce, Duration timeout) {
   core_->part<Commands>().send_within(
       pending, timeout, [=, this] { return command()->event(name, payload, coalesce); });
+}
+
+void SerfCore::send_admitted_event(TimePoint admitted_at, std::string_view name,
+                                   std::string_view payload, bool coalesce) {
+  const Result<void> sent = machine_->event(name, payload, coalesce, admitted_at);
+  GOSSIPOD_ASSERT(sent.has_value());
 }
 
 void SerfCore::query(const PendingPointer<Serf::Query>& pending, const QueryHandle& handle,
@@ -248,6 +256,8 @@ void SerfCore::deliver_events() {
     events_->serve_waiters();
   }
   if (any && runner_ != nullptr) runner_->wake();
+  const TimePoint now = loop_->loop().now();
+  if (any && events_->is_reader_behind(now)) machine_->node().slow_down_senders(now);
 }
 
 // --- Key orders. They run one at a time, and change the file before the keyring, so that a key

@@ -82,6 +82,12 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   void store_keys(const PendingPointer<void>& pending) override;
   [[nodiscard]] Result<void> check_message(std::string_view data) const override;
   [[nodiscard]] Result<void> check_metadata(std::string_view metadata) const override;
+  [[nodiscard]] std::size_t max_event_bytes() const override {
+    return options_.user_event_size_limit;
+  }
+  [[nodiscard]] bool admits_events() const override { return machine_->admits_events(); }
+  void send_admitted_event(TimePoint admitted_at, std::string_view name, std::string_view payload,
+                           bool coalesce) override;
 
  private:
   // An order from the cluster or, if `stored` is set, a request to write the current keyring.

@@ -1,7 +1,7 @@
 gossipod_test(integration_cluster
   USES cluster
   SOURCES handler_test.cc join_test.cc lifetime_test.cc load_test.cc pair_test.cc wait_test.cc
-          handler_start_test.cc
+          handler_start_test.cc burst_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
 gossipod_test(integration_faults

@@ -141,6 +141,18 @@ TEST_F(SerfDelivery, AMemberWithoutMulticastGetsEveryAcceptedEvent) {
   expect_all_events_at(5);
 }
 
+TEST_F(SerfDelivery, APushPullThatOvertakesADirectEventDoesNotMakeItTooOld) {
+  start_cluster(2);
+  config.with_eager_gossip(false);
+  start(3);
+  join(3);
+  pass(10s);
+  loop->set_conditions({.latency_min = 1ms, .latency_max = 100ms});
+  for (int i = 0; i < 30'000; ++i, pass(10ms)) send(1, 20);
+  pass(1min);
+  expect_all_events_at(3);
+}
+
 TEST_F(SerfDelivery, AMemberWithBlockedUdpNeitherThrottlesASenderNorCausesWarnings) {
   for (const bool known : {true, false}) {
     nodes.clear();

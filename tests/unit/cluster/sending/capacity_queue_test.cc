@@ -1,5 +1,5 @@
 // Sends that wait for capacity.
-#include "cluster/capacity_queue.h"
+#include "cluster/sending/capacity_queue.h"
 
 #include <gtest/gtest.h>
 
