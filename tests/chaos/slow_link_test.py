@@ -134,6 +134,11 @@ def beside_reno(scenario):
     return beside_tcp(scenario, "50ms", "reno")
 
 
+@case(4)
+def beside_reno_short_queue(scenario):
+    return beside_tcp(scenario, "20ms", "reno")
+
+
 @case(10)
 def beside_reno_long_queue(scenario):
     return beside_tcp(scenario, "200ms", "reno")

@@ -34,6 +34,8 @@ constexpr Duration long_queue = 100ms;
 constexpr Duration drain_time_max = 2s;
 // A queue that holds less than this of our frames is another flow's, which must not starve ours.
 constexpr double queued_bytes_min = 3.0 * limits::packet_bytes;
+// A queue that overflows may hold only a few packets, and the other flow needs its share of them.
+constexpr double overflowing_bytes_min = limits::packet_bytes;
 
 constexpr Duration measurement_time_min = 5ms;
 constexpr Duration pause_min = 1s;  // between acks; the measurement then begins anew
@@ -126,7 +128,8 @@ void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback)
   if (queue > Duration{0}) {
     const bool overflows = is_recent && feedback.lost_bytes > 0;
     const bool grows = queue > shortest_queue_ + allowed_queue_growth(now) + 3 * queue_.jitter();
-    const double fair_rate = queued_bytes_min / in_seconds(queue);
+    const double fair_rate =
+        (overflows ? overflowing_bytes_min : queued_bytes_min) / in_seconds(queue);
     // Our own queue grows only above the rate that the path has delivered before.
     if (grows && rate_ < 0.95 * congested_rate_) {
       queue_allowance_ = std::min(queue + queue / 2, queue_growth_max);
