@@ -4,6 +4,7 @@ gossipod_test(integration_cluster
           handler_start_test.cc burst_test.cc
   BODIES ${gossipod_bodies}
   LABELS integration threads)
+target_include_directories(integration_cluster PRIVATE ${PROJECT_SOURCE_DIR}/sim)
 gossipod_test(integration_faults
   USES cluster
   SOURCES fork_test.cc host_faults_test.cc idle_connections_test.cc keys_test.cc network_test.cc

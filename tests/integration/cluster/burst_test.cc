@@ -9,6 +9,7 @@
 #include <thread>
 #include <vector>
 
+#include "integration/cluster/faulty_network.h"
 #include "world.h"
 
 namespace gossipod::test {
@@ -135,6 +136,31 @@ TEST_F(Burst, ACallNeedsNoAnswerOfTheProtocolThread) {
     return returned;
   }));
   expect_exactly(sent);
+}
+
+TEST(DatagramBurst, EachCallWaitsForTheProtocolThreadWhileTheSendBufferOverflows) {
+  FaultyNetwork network;
+  const auto blocker = std::make_shared<LoopBlocker>();
+  Parts parts = network.parts();
+  parts.observer = blocker;
+  Gossipod sender = started(built(unhurried("a")), parts);
+  const Gossipod receiver = started(built(unhurried("b")));
+  ASSERT_TRUE(sender.join(address(receiver), patience));
+  network.fill_send_buffers();
+
+  std::atomic<int> while_blocked = 0;
+  std::jthread caller{[&](const std::stop_token& stop) {
+    while (!stop.stop_requested()) {
+      const bool was_blocked = blocker->is_blocked;
+      if (sender.send("b", "x") && was_blocked && blocker->is_blocked) ++while_blocked;
+      std::this_thread::yield();
+    }
+  }};
+  EXPECT_TRUE(eventually([&] { return sender.stats()[Counter::packets_not_sent] >= 100; }));
+  blocker->blocks = true;
+  EXPECT_TRUE(eventually([&] { return blocker->is_blocked.load(); }));
+  EXPECT_FALSE(eventually([&] { return while_blocked > 0; }, 100ms));
+  blocker->release();
 }
 
 TEST_F(Burst, BusyComesExactlyWhenTheWindowIsFull) {

@@ -37,7 +37,10 @@ class FaultyNetwork {
   void isolate(const Gossipod& node) { isolated_port_ = node.local_endpoint().port; }
   // Ends each connection in the middle of its first large write.
   void truncate_streams() { truncating_ = true; }
+  // Refuses all datagrams, like a socket whose send buffer is full.
+  void fill_send_buffers() { buffers_full_ = true; }
   void heal() {
+    buffers_full_ = false;
     isolated_port_ = 0;
     truncating_ = false;
   }
@@ -57,6 +60,7 @@ class FaultyNetwork {
     [[nodiscard]] bool sends_from_local() const override { return sockets_->sends_from_local(); }
 
     std::size_t send(std::span<const TxDatagram> batch) override {
+      if (network_.buffers_full_) return 0;
       std::vector<TxDatagram> passed;
       for (const TxDatagram& datagram : batch) {
         if (reaches(datagram.to.endpoint)) passed.push_back(datagram);
@@ -130,6 +134,7 @@ class FaultyNetwork {
 
   std::atomic<std::uint16_t> isolated_port_ = 0;
   std::atomic<bool> truncating_ = false;
+  std::atomic<bool> buffers_full_ = false;
   std::atomic<std::size_t> truncated_ = 0;
 };
 
