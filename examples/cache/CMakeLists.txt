@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 3547bf8d12bd36ed3629ebc3eee7093272d6bec6)
+    GIT_TAG 871fbb75ce7fca0cd6551979d944c9b52c70e144)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.16 REQUIRED)
