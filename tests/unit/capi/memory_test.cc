@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <cstdlib>
 #include <functional>
 #include <new>
@@ -133,10 +134,11 @@ TEST(CMemory, NodeCallsReportAllocationFailureAndRecover) {
 }
 
 // The fewest allocations of several calls, which excludes those that fill a cache or grow a buffer.
+// They are too few to count as a burst.
 int allocations(const std::function<void()>& call) {
   constexpr int plenty = 1000;
   int fewest = plenty;
-  for (int round = 0; round < 20; ++round) {
+  for (int round = 0; round < 12; ++round) {
     left = plenty;
     call();
     fewest = std::min(fewest, plenty - std::exchange(left, -1));
@@ -144,17 +146,42 @@ int allocations(const std::function<void()>& call) {
   return fewest;
 }
 
+struct Sender {
+  Sender() { join(node.get(), other.get()); }
+  void broadcast() const {
+    EXPECT_EQ(gossipod_broadcast(node.get(), data.data(), data.size(), nullptr), GOSSIPOD_OK);
+  }
+  void send() const {
+    EXPECT_EQ(
+        gossipod_send(node.get(), long_name, GOSSIPOD_TEXT, data.data(), data.size(), nullptr),
+        GOSSIPOD_OK);
+  }
+  void broadcast_in_cpp() const { EXPECT_TRUE(node->running().broadcast(data)); }
+  void send_in_cpp() const { EXPECT_TRUE(node->running().send(long_name, data)); }
+
+  Own<gossipod_node> node = started("anna");
+  Own<gossipod_node> other = started(long_name);
+  std::string data = std::string(100, 'x');
+};
+
 TEST(CMemory, SendingAllocatesNoMoreThanInCpp) {
-  const auto node = started("anna");
-  const auto other = started(long_name);
-  join(node.get(), other.get());
-  const std::string data(100, 'x');
-  EXPECT_LE(allocations([&] { gossipod_broadcast(node.get(), data.data(), 100, nullptr); }),
-            allocations([&] { EXPECT_TRUE(node->running().broadcast(data)); }));
-  EXPECT_LE(allocations([&] {
-              gossipod_send(node.get(), long_name, GOSSIPOD_TEXT, data.data(), 100, nullptr);
-            }),
-            allocations([&] { EXPECT_TRUE(node->running().send(long_name, data)); }));
+  // Each measurement has its own node, because earlier calls would make it part of a burst.
+  const auto allocations_of = [](void (Sender::*call)() const) {
+    const Sender sender;
+    return allocations([&] { (sender.*call)(); });
+  };
+  EXPECT_LE(allocations_of(&Sender::broadcast), allocations_of(&Sender::broadcast_in_cpp));
+  EXPECT_LE(allocations_of(&Sender::send), allocations_of(&Sender::send_in_cpp));
+}
+
+TEST(CMemory, SendingInABurstDoesNotAllocate) {
+  for (const auto call : {&Sender::broadcast, &Sender::send}) {
+    const Sender sender;
+    const auto deadline = std::chrono::steady_clock::now() + Duration{patience};
+    while (allocations([&] { (sender.*call)(); }) > 0) {
+      ASSERT_LT(std::chrono::steady_clock::now(), deadline);
+    }
+  }
 }
 
 TEST(CMemory, ViewsOfMessagesDoNotAllocate) {
