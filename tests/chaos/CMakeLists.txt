@@ -22,7 +22,7 @@ if(GOSSIPOD_COMMAND)
       --command $<TARGET_FILE:gossipod_command> --peer ${peer} --transport ${body})
   endforeach()
   gossipod_chaos_test(chaos_detection detection_test.py --command $<TARGET_FILE:gossipod_command>)
-  foreach(name completeness middlebox healing slow_link)
+  foreach(name completeness middlebox healing slow_link dropped_units)
     gossipod_chaos_test(chaos_${name} ${name}_test.py --command $<TARGET_FILE:gossipod_command>)
   endforeach()
   # Long ones: to be begun first, and so side by side; each has to be over after five minutes.

@@ -4,6 +4,7 @@ The router is a namespace too. It can act as a firewall, and it drops packets fo
 powered off without sending an ICMP error.
 """
 
+import re
 import subprocess
 
 from support.network import Network, run
@@ -67,6 +68,11 @@ class RoutedNetwork(Network):
         self._on_router("nft", "-f", "-", text=(
             "flush ruleset\ntable inet chaos {\nchain forward_rules {\n"
             f"type filter hook forward priority 0; policy accept;\n{lines}}}\n}}\n"))
+
+    def counted_packets(self):
+        """The sum of the counters in those rules."""
+        rules = self._on_router("nft", "list", "ruleset")
+        return sum(map(int, re.findall(r"counter packets (\d+)", rules)))
 
     def track_connections(self, idle_seconds):
         """A stateful firewall that forgets idle TCP connections and then drops their packets."""

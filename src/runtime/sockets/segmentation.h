@@ -49,7 +49,7 @@ class Segmentation {
   }
 
  private:
-  static constexpr std::size_t segments_min = 4;
+  static constexpr std::size_t segments_min = 4;  // swim::FrameStreak relies on it
   static constexpr std::uint32_t pause_datagrams = 1024;
 
   std::uint32_t pause_left_ = 0;

@@ -130,6 +130,7 @@ std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes o
     CongestionControl& congestion = outbox_->congestion();
     if (congestion.allows_from() > now) congestion.on_limited(now);
     const TimePoint allowed = std::max(bandwidth_.allows_from(), congestion.allows_from());
+    if (outbox_->needs_pause(now)) pacer_.end_burst();
     if (!pacer_.allows(now, allowed)) return std::nullopt;
   }
   const bool allows_runs =

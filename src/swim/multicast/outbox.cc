@@ -265,16 +265,22 @@ std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) 
   return std::nullopt;
 }
 
+bool Outbox::needs_pause(TimePoint now) {
+  if (ready_.empty() || !streak_.is_almost_unit(now, ready_.front())) return false;
+  const Recipient* const recipient = recipients_.find(ready_.front());
+  return recipient != nullptr && !recipient->allows_units(now);
+}
+
 std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out, bool allows_runs) {
   if (auto trial = poll_trial(now, out)) return trial;
-  while (Recipient* const recipient = next_recipient(allows_runs)) {
+  while (Recipient* const recipient = next_recipient(now, allows_runs)) {
     if (WrittenFrame frame = write_frame(now, out, *recipient); frame.bytes > 0) return frame;
     context_.reporter.count(Counter::packets_not_sent);
   }
   return std::nullopt;
 }
 
-Recipient* Outbox::next_recipient(bool allows_runs) {
+Recipient* Outbox::next_recipient(TimePoint now, bool allows_runs) {
   const auto with_frame = [this](Recipient* one) {
     return one != nullptr && one->has_frame(window_, released_) ? one : nullptr;
   };
@@ -286,7 +292,8 @@ Recipient* Outbox::next_recipient(bool allows_runs) {
     Recipient* const recipient = recipients_.find(*token);
     if (recipient != nullptr) recipient->queued = false;
     if (with_frame(recipient) == nullptr) continue;
-    const bool runs = allows_runs && recipient->is_confirmed() && !recipient->route.relay;
+    const bool runs = allows_runs && recipient->is_confirmed() && !recipient->route.relay &&
+                      recipient->allows_units(now);
     run_.begin(*token, runs ? congestion_.run_bytes() / longest_datagram(context_.config) : 1);
     return recipient;
   }
@@ -319,7 +326,8 @@ WrittenFrame Outbox::write_frame(TimePoint now, MutableBytes out, Recipient& rec
     queue_if_ready(recipient);
   }
   if (bytes > 0) {
-    recipient.on_sent(now, datagram_bytes(context_, bytes));
+    streak_.add(now, recipient.token(), bytes);
+    recipient.on_sent(now, datagram_bytes(context_, bytes), streak_.unit_frames());
     congestion_.on_sent(now, datagram_bytes(context_, bytes), recipients_.live());
     if (recipient.has_requested_ack()) congestion_.on_ack_requested();
   }

@@ -42,6 +42,8 @@ class Outbox : private NodeView {
     return run_.is_open() || !ready_.empty() || routes_.has_trials();
   }
   [[nodiscard]] bool is_in_run() const { return run_.is_open(); }
+  // True if the next frame must wait for a later iteration, because its path drops units.
+  [[nodiscard]] bool needs_pause(TimePoint now);
   [[nodiscard]] CongestionControl& congestion() { return congestion_; }
   // `allows_runs`: the bandwidth budget has room for a whole FrameRun.
   [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out, bool allows_runs);
@@ -82,7 +84,7 @@ class Outbox : private NodeView {
   void drop_old_messages(TimePoint now, MessageIndex wanted_from, MessageIndex end);
   [[nodiscard]] wire::DataFrame header_for(const IdentityRef& relay) const;
   [[nodiscard]] std::optional<WrittenFrame> poll_trial(TimePoint now, MutableBytes out);
-  [[nodiscard]] Recipient* next_recipient(bool allows_runs);
+  [[nodiscard]] Recipient* next_recipient(TimePoint now, bool allows_runs);
   [[nodiscard]] WrittenFrame write_frame(TimePoint now, MutableBytes out, Recipient& recipient);
   void release(TimePoint now);
   void queue_if_ready(Recipient& recipient);
@@ -95,6 +97,7 @@ class Outbox : private NodeView {
   SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
   FrameRun run_;
+  FrameStreak streak_;
   CongestionControl congestion_;
 
   TokenBucket admission_;

@@ -126,6 +126,7 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, TimePoint ack_arriv
       .follows_outage = is_silent()};
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
+  if (!ack.relayed) unit_loss_.on_ack(now, ack.serial, ack.lost_frames);
   if (repairs_.settle(ack, timeouts_ > 0) && !frames_arrive) count_failure(now, packet_bytes);
   confirmed_ = true;
   support = {};

@@ -17,6 +17,7 @@
 #include "swim/multicast/path_window.h"
 #include "swim/multicast/repair_plan.h"
 #include "swim/multicast/send_window.h"
+#include "swim/multicast/unit_loss.h"
 
 namespace gossipod::swim {
 
@@ -64,11 +65,13 @@ class Recipient {
   std::size_t write(TimePoint now, wire::FrameWriter& frame, wire::DataFrame header,
                     const SendWindow& window, MessageIndex released);
 
-  // Call after write().
-  void on_sent(TimePoint now, std::size_t datagram_bytes) {
+  // Call after write(). `unit_frames` is as in FrameStreak.
+  void on_sent(TimePoint now, std::size_t datagram_bytes, std::uint32_t unit_frames) {
+    unit_loss_.on_sent(serial_, unit_frames);
     frame_size_.on_sent(now, serial_, datagram_bytes);
     if (answered_ != serial_) path_.on_sent(now, datagram_bytes);
   }
+  [[nodiscard]] bool allows_units(TimePoint now) const { return unit_loss_.allows_units(now); }
   [[nodiscard]] bool has_requested_ack() const { return last_request_ == serial_; }
   // True if the messages that wait fill about a frame, or more.
   [[nodiscard]] bool has_backlog(const SendWindow& window, MessageIndex released,
@@ -166,6 +169,7 @@ class Recipient {
   MessageIndex complete_sent_;  // the last `stable` with Coverage::complete
   FrameSize frame_size_;
   PathWindow path_;
+  UnitLoss unit_loss_;
   Incarnation incarnation_;
 
   // Serial numbers of frames. They wrap around.
