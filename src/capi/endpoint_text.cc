@@ -1,19 +1,65 @@
 #include "capi/endpoint_text.h"
 
-#include <string>
+#include <charconv>
+#include <cstddef>
 
 namespace gossipod::capi {
 
+// inet_ntop() calls sprintf() for each number, which would double the cost of a message.
 void EndpointText::assign(const Endpoint& endpoint) {
-  thread_local Endpoint cached_endpoint;
-  thread_local EndpointText cached;
-  if (cached.size_ == 0 || endpoint != cached_endpoint) {
-    const std::string text = to_string(endpoint);
-    cached = {};
-    cached.size_ = static_cast<std::uint8_t>(text.copy(cached.text_.data(), text_.size() - 1));
-    cached_endpoint = endpoint;
+  size_ = 0;
+  if (endpoint.is_v4()) {
+    append_v4(endpoint.address());
+  } else {
+    append("[");
+    append_v6(endpoint);
+    append("]");
   }
-  *this = cached;
+  append(":");
+  append_number(endpoint.port, 10);
+  text_[size_] = '\0';
+}
+
+void EndpointText::append(std::string_view text) {
+  for (const char letter : text) text_[size_++] = letter;
+}
+
+void EndpointText::append_number(unsigned number, int base) {
+  char* const end = std::to_chars(&text_[size_], &text_.back(), number, base).ptr;
+  size_ = static_cast<std::uint8_t>(end - text_.data());
+}
+
+void EndpointText::append_v4(Bytes address) {
+  for (std::size_t i = 0; i < address.size(); ++i) {
+    if (i > 0) append(".");
+    append_number(address[i], 10);
+  }
+}
+
+// RFC 5952: "::" replaces the first of the longest runs of two or more zero groups.
+void EndpointText::append_v6(const Endpoint& endpoint) {
+  const Bytes address = endpoint.address();
+  constexpr std::size_t groups = 8;
+  const auto group = [&](std::size_t i) { return 256U * address[2 * i] + address[2 * i + 1]; };
+  std::size_t gap_begin = groups;
+  std::size_t gap_size = 1;
+  for (std::size_t i = 0, zeros = 0; i < groups; ++i) {
+    zeros = group(i) == 0 ? zeros + 1 : 0;
+    if (zeros <= gap_size) continue;
+    gap_size = zeros;
+    gap_begin = i + 1 - zeros;
+  }
+  // C libraries disagree about the obsolete IPv4-compatible addresses.
+  if (gap_begin == 0 && gap_size == 6) return append(ip_to_string(endpoint));
+  for (std::size_t i = 0; i < groups; ++i) {
+    if (i == gap_begin) {
+      append("::");
+      i += gap_size - 1;
+      continue;
+    }
+    if (i > 0 && i != gap_begin + gap_size) append(":");
+    append_number(group(i), 16);
+  }
 }
 
 }  // namespace gossipod::capi
