@@ -25,7 +25,9 @@ struct PathFeedback {
 
 class PathWindow {
  public:
-  [[nodiscard]] std::uint32_t frames() const { return static_cast<std::uint32_t>(frames_); }
+  [[nodiscard]] std::uint32_t frames() const {
+    return std::min(static_cast<std::uint32_t>(frames_), drain_frames_);
+  }
 
   void on_sent(TimePoint now, std::size_t bytes) {
     if (unanswered_bytes_ == 0) unanswered_since_ = now;
@@ -59,13 +61,14 @@ class PathWindow {
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
     queue_.add(feedback.excess_delay);
-    const bool is_queued = queue_.get() > Duration{0};
+    const bool is_queued = shows_queue(feedback.lost_bytes > 0);
+    drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
     if (is_queued && feedback.lost_bytes > 0 && feedback.first_sent_at >= reduced_at_) {
       frames_ = std::max(std::min(frames_, static_cast<float>(ack.in_flight)) / 2, frames_min);
       reduced_at_ = now;
     } else if (feedback.lost_bytes == 0 || !is_queued) {
-      // Per round trip: one frame, or a quarter if nothing is queued.
-      const float growth = std::max(1 / frames_, is_queued ? 0 : 0.25F);
+      // Per round trip: a quarter of a frame, or of the window if nothing is queued.
+      const float growth = is_queued ? 0.25F / frames_ : 0.25F;
       frames_ = std::min(frames_ + growth * static_cast<float>(ack.answered), frames_max);
     }
     return feedback;
@@ -76,6 +79,25 @@ class PathWindow {
     std::uint64_t frame = 0;
     std::size_t bytes = 0;
   };
+
+  // A short queue that overflows empties and fills so quickly that it often passes for jitter. It
+  // still shows with far more of the losses than jitter would.
+  bool shows_queue(bool has_loss) {
+    const bool is_evident = queue_.get() > Duration{0};
+    const float weight = has_loss ? 1.0F / 16 : 1.0F / 256;
+    queued_losses_ += weight * ((is_evident && has_loss ? 1.0F : 0.0F) - queued_losses_);
+    return is_evident || queued_losses_ > queued_losses_min;
+  }
+
+  // A queue that is always full becomes part of the base round trip, and its losses then look
+  // random. A much smaller window for two round trips shows the real base.
+  void drain_if_due(TimePoint now, const Ack& ack, bool has_unexplained_loss) {
+    if (ack.sent_at > drained_at_ + ack.round_trip) drain_frames_ = UINT8_MAX;
+    const Duration interval = std::max<Duration>(std::chrono::seconds{2}, 30 * ack.round_trip);
+    if (!has_unexplained_loss || ack.in_flight < 4 || drained_at_ > now - interval) return;
+    drain_frames_ = std::max(ack.in_flight / 4, 2U);
+    drained_at_ = now;
+  }
 
   // What an outage or a path for short datagrams has dropped is no sign of congestion.
   std::uint32_t congested_frames(const Ack& ack) {
@@ -90,7 +112,8 @@ class PathWindow {
     return ack.follows_outage || has_long_frame ? 0 : lost;
   }
 
-  static constexpr float frames_min = 2;
+  static constexpr float queued_losses_min = 0.15F;
+  static constexpr float frames_min = 1.75F;      // one frame, for one round trip
   static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
 
   BaseRoundTrip base_;
@@ -103,7 +126,10 @@ class PathWindow {
   std::size_t unanswered_bytes_ = 0;
   TimePoint unanswered_since_{};
   TimePoint reduced_at_ = TimePoint::min();
+  TimePoint drained_at_ = TimePoint::min();
+  std::uint32_t drain_frames_ = UINT8_MAX;
   float frames_ = frames_max;
+  float queued_losses_ = 0;  // the share of recent losses that came with an evident queue
 };
 
 }  // namespace gossipod::swim

@@ -25,7 +25,7 @@ gossipod_test(unit_swim
           multicast/reorder_window_test.cc
           multicast/repair_plan_test.cc multicast/send_window_test.cc
           multicast/session_number_test.cc multicast/support_check_test.cc
-          multicast/unit_loss_test.cc
+          multicast/path_window_test.cc multicast/unit_loss_test.cc
           sync/catch_up_test.cc sync/forgotten_members_test.cc sync/incremental_sync_test.cc
           sync/joins_test.cc sync/opinions_test.cc sync/push_pull_log_test.cc
           sync/push_pull_test.cc sync/seeds_test.cc
