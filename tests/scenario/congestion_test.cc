@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <string>
+#include <utility>
 
 #include "delivery.h"
 
@@ -56,6 +57,17 @@ class Congestion : public Delivery {
     return {static_cast<double>((world->received().size() - received) * message_bytes) / capacity,
             static_cast<double>(world->loop().tally().congested - dropped) /
                 static_cast<double>(world->counter(0, Counter::packets_sent) - packets)};
+  }
+
+  // For a member behind the only bottleneck.
+  double use_by(std::size_t member, const Path& path, Duration span) {
+    const auto bytes = static_cast<double>((senders.size() - lacking(member)) * message_bytes);
+    return bytes / (path.bytes_per_second() * std::chrono::duration<double>(span).count());
+  }
+  double loss_at(std::size_t member) {
+    const auto dropped = static_cast<double>(world->loop().tally().congested);
+    return dropped /
+           (dropped + static_cast<double>(world->counter(member, Counter::packets_received)));
   }
 
   void expect_all_delivered(Duration within) {
@@ -126,6 +138,36 @@ TEST_F(Congestion, ASlowReceiverIsNotFloodedAndDoesNotDelayTheOthers) {
   EXPECT_EQ(lacking(2), 0U);
   EXPECT_LT(lacking(1), senders.size() / 2);
   expect_all_delivered(20s);
+}
+
+TEST_F(Congestion, SeveralSendersShareTheShortQueueOfASlowReceiver) {
+  // The queue holds four frames, so five senders overflow it with one frame each.
+  for (const auto& [senders_count, loss_max] : {std::pair{2, 0.15}, {3, 0.2}, {5, 0.4}}) {
+    const Path path{1000, 40, 0, senders_count + 1};
+    start_on(path);
+    const auto slow = static_cast<std::size_t>(senders_count);
+    world->loop().set_bottlenecks(world->address_of(slow), {}, path.link());
+    for (int i = 0; i < 6'000; ++i) {
+      for (std::size_t sender = 0; sender < slow; ++sender) ASSERT_TRUE(send(sender, 400));
+      world->run_for(5ms);
+    }
+    EXPECT_GE(use_by(slow, path, 30s), 0.7) << senders_count;
+    EXPECT_LT(loss_at(slow), loss_max) << senders_count;
+    EXPECT_EQ(world->count(swim::Event::Kind::suspect), 0U);
+  }
+}
+
+TEST_F(Congestion, PeersDoNotFloodASlowReceiverAfterTheSenderHasCrashed) {
+  for (const Path& path : {Path{2000, 50, 2, 3}, Path{512, 150, 20, 3}}) {
+    start_on(path);
+    world->loop().set_bottlenecks(world->address_of(1), {}, path.link());
+    for (int i = 0; i < path.kbit * 4; ++i) ASSERT_TRUE(send(0, message_bytes));
+    ASSERT_TRUE(world->until([&] { return lacking(2) + lacking(3) == 0; }, 5s));
+    world->kill(0);
+    EXPECT_TRUE(world->until([&] { return lacking(1) == 0; }, 30s)) << path.kbit;
+    // This includes the first rounds of both peers, which have the full size.
+    EXPECT_LT(loss_at(1), 0.33) << path.kbit;
+  }
 }
 
 TEST_F(Congestion, ADelayThatVariesByItselfIsNotMistakenForIt) {

@@ -9,7 +9,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::size_t repair_frames_max = 48;  // in response to one ack
 constexpr std::uint32_t offer_rounds = 6;
 constexpr Duration resume_delay = 100ms;
 constexpr std::uint32_t resumes_max = 8;
@@ -221,7 +220,7 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
     const Position before = lacking.position();
     // Without offsets, the next round could not continue inside a message.
     const bool may_stop = ack.has_offsets || before.offset == 0;
-    if (may_stop && (sent >= repair_frames_max || !budget_.allows(now))) return;
+    if (may_stop && (sent >= round->frames || !budget_.allows(now))) return;
     const RepairRounds::Frame next = round->next_frame(now, packet_bytes);
     header.time_ms = next.number;
     const auto write = [&](wire::FrameWriter& frame) {
@@ -232,7 +231,7 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
         context_.reporter.count(Counter::broadcasts_relayed, lacking.fill(now, frame));
       }
       const bool ends_round =
-          !lacking.seek() || sent + RepairRounds::asking_frames >= repair_frames_max;
+          !lacking.seek() || sent + RepairRounds::asking_frames >= round->frames;
       if (ends_round || next.is_probe) frame.request_ack();
       round->on_sent(now, datagram_bytes(context_, frame.finish()), ends_round);
     };

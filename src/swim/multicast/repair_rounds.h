@@ -9,6 +9,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <cstdint>
+#include <utility>
 #include <vector>
 
 #include "swim/multicast/frame_size.h"
@@ -21,6 +22,7 @@ class RepairRounds {
   // So many frames at the end of a round request an ack, so that a loss rarely interrupts the
   // exchange.
   static constexpr std::uint8_t asking_frames = 3;
+  static constexpr std::size_t frames_max = 48;  // of a round
 
   struct Frame {
     std::uint16_t number = 0;
@@ -44,13 +46,23 @@ class RepairRounds {
       if (!ends_round) asks_from = offer_number();
       size.on_sent(now, last_frame, datagram_bytes);
     }
+    // A queue that overflows drops the end of a round, so only the next offer is answered. Random
+    // loss rarely does that twice in a row.
+    void resize_round(bool end_was_lost) {
+      const bool repeats = std::exchange(lost_its_end, end_was_lost);
+      const std::size_t smaller = repeats ? frames / 2 : frames;
+      frames =
+          std::clamp<std::size_t>(end_was_lost ? smaller : frames + 1 + frames / 16, 1, frames_max);
+    }
 
     Endpoint endpoint{};
     wire::Position first{};  // where the last round began
     FrameSize size{};
+    std::size_t frames = frames_max;  // the limit for a round
     std::uint16_t last_frame = 0;
     std::uint16_t asks_from = 1;  // the ack of this frame or a later one begins the next round
     bool is_first_round = true;
+    bool lost_its_end = false;  // the last round
   };
 
   // Before the first round it is the highest number, because 0 marks an older release.
@@ -82,6 +94,7 @@ class RepairRounds {
     } else if (!found->is_first_round) {
       found->size.on_failure(now, packet_bytes);
     }
+    found->resize_round(ack.time_ms == found->offer_number());
     found->first = first;
     found->is_first_round = false;
     found->last_frame = found->offer_number();
