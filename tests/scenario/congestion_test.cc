@@ -32,14 +32,15 @@ class Congestion : public Delivery {
     double loss = 0;  // of the sender's packets, in the link's queue
   };
 
-  void start_on(const Path& path) {
+  void start_on(const Path& path, std::uint64_t seed = 1) {
     const auto configure = [](std::size_t, Config& config) {
       config.broadcast_bandwidth = 1'000'000'000;
     };
     const Duration one_way = path.round_trip_ms * 500us + 100us;
     start({.members = static_cast<std::size_t>(path.receivers) + 1,
            .weather = {one_way, one_way + 20us},
-           .configure = configure});
+           .configure = configure},
+          seed);
     world->set_weather({one_way, one_way + 20us, 10U * static_cast<unsigned>(path.loss_percent)});
   }
 
@@ -188,6 +189,47 @@ TEST_F(Congestion, AFewMessagesLeaveAtOnce) {
   for (int i = 0; i < 15; ++i) ASSERT_TRUE(send(0, 1'000));
   world->run_for(2ms);
   expect_exactly_once();
+}
+
+TEST_F(Congestion, ANewSenderDoesNotStallUnderHeavyRandomLoss) {
+  for (const int receivers : {1, 2, 8}) {
+    for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+      start_on({.receivers = receivers, .loss_percent = 30}, seed);
+      for (int i = 0; i < 400; ++i, world->run_for(5ms)) ASSERT_TRUE(send(0, 1'000));
+      const std::size_t due = senders.size() * (world->size() - 1);
+      EXPECT_TRUE(world->until([&] { return world->received().size() >= due; }, 2500ms))
+          << receivers << " receivers, seed " << seed;
+    }
+  }
+}
+
+TEST_F(Congestion, APathThatNarrowsIsNotMistakenForIt) {
+  start_on({.receivers = 1});
+  for (int i = 0; i < 20; ++i, world->run_for(200ms)) ASSERT_TRUE(send(0, 1'300));
+  world->limit_datagrams(1, 512);
+  for (int i = 0; i < 400; ++i, world->run_for(1ms)) ASSERT_TRUE(send(0));
+  expect_all_delivered(1s);
+}
+
+TEST_F(Congestion, APausedReceiverIsNotMistakenForIt) {
+  start_on({.receivers = 4});
+  for (std::size_t member = 1; member <= 3; ++member) {
+    for (int i = 0; i < 10; ++i, world->run_for(20ms)) ASSERT_TRUE(send(0));
+    world->stall(member, 400ms);
+    for (int i = 0; i < 20; ++i, world->run_for(20ms)) ASSERT_TRUE(send(0));
+    world->run_for(10ms);
+  }
+  for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0));
+  expect_all_delivered(500ms);
+}
+
+TEST_F(Congestion, ARouteThatGrewLongerWhileIdleIsNotMistakenForIt) {
+  start_on({.receivers = 9});
+  for (int i = 0; i < 10; ++i, world->run_for(200ms)) ASSERT_TRUE(send(0));
+  world->set_weather({40ms, 40ms});
+  world->run_for(2s);
+  for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0));
+  expect_all_delivered(2s);
 }
 
 TEST_F(Congestion, RandomLossIsNotMistakenForIt) {

@@ -47,6 +47,8 @@ constexpr double excess_loss_units = 2.5;
 constexpr double experiment_units = 32;
 constexpr double tolerated_loss_max = 0.35;
 constexpr Duration tolerance_half_life = 30s;
+constexpr double recent_packets = 64;
+constexpr Duration unnoticed_queue = 10ms;
 
 double in_seconds(Duration span) { return std::chrono::duration<double>(span).count(); }
 
@@ -60,8 +62,11 @@ void CongestionControl::Traffic::add(const PathFeedback& feedback) {
 double CongestionControl::Traffic::loss() const { return lost < sent ? lost / sent : 1; }
 
 CongestionControl::CongestionControl(std::size_t packet_bytes)
-    : packet_bytes_{static_cast<double>(packet_bytes)},
-      rate_{initial_packets_per_second * packet_bytes_} {}
+    : packet_bytes_{static_cast<double>(packet_bytes)}, rate_{initial_rate()} {}
+
+double CongestionControl::initial_rate() const {
+  return initial_packets_per_second * packet_bytes_;
+}
 
 // --- Sending
 
@@ -102,8 +107,15 @@ double CongestionControl::loss_unit() const {
 
 // --- Feedback
 
+TimePoint CongestionControl::on_ack(TimePoint now) {
+  if (now - std::exchange(acked_at_, now) > pause_min) active_since_ = now;
+  return active_since_;
+}
+
 void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback) {
-  queue_.add(feedback.excess_delay);
+  queue_.add(now, feedback.excess_delay);
+  longest_round_trip_ =
+      std::max(feedback.round_trip, longest_round_trip_ - longest_round_trip_ / 8);
   measure_delivery(now, feedback);
   if (feedback.last_sent_at < reduced_at_) {
     // Behind a long queue, the effect of a reduction shows too late.
@@ -120,10 +132,12 @@ void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback)
   const Duration queue = queue_.get();
   shortest_queue_ = std::min(shortest_queue_, queue);
   longest_queue_ = std::max(longest_queue_, queue);
-  if (is_recent && experiment_) {
+  // At a lower rate, the search for a frame size that passes would take seconds.
+  const bool counts_loss = is_recent && !(feedback.lost_all_data && rate_ <= initial_rate());
+  if (counts_loss && experiment_) {
     continue_experiment(now, feedback);
-  } else if (is_recent && count_loss(now, feedback)) {
-    return on_heavy_loss(now);
+  } else if (counts_loss && count_loss(now, feedback)) {
+    return on_heavy_loss(now, feedback);
   }
   if (queue > Duration{0}) {
     const bool overflows = is_recent && feedback.lost_bytes > 0;
@@ -190,6 +204,8 @@ bool CongestionControl::count_loss(TimePoint now, const PathFeedback& feedback) 
   if (excess_loss_ == 0) lossy_ = {};
   excess_loss_ = std::max(excess_loss_ + static_cast<double>(feedback.lost_bytes) - allowed, 0.0);
   lossy_.add(feedback);
+  recent_.add(feedback);
+  if (recent_.sent > recent_packets * loss_unit()) recent_ = {recent_.sent / 2, recent_.lost / 2};
   return excess_loss_ > loss_margin();
 }
 
@@ -197,14 +213,24 @@ double CongestionControl::loss_margin() const {
   return (excess_loss_units + 20 * tolerated_loss_) * loss_unit();
 }
 
-void CongestionControl::on_heavy_loss(TimePoint now) {
+void CongestionControl::on_heavy_loss(TimePoint now, const PathFeedback& feedback) {
   const Experiment experiment{rate_, lossy_.loss()};
   const double delivered = delivered_rate(now);
-  reduce(now, reduction * std::min(delivered / (1 - tolerated_loss_), rate_));
+  const double reduced = reduction * std::min(delivered / (1 - tolerated_loss_), rate_);
+  const double least = feedback.lost_all_data ? initial_rate() : rate_min_for_loss();
+  reduce(now, std::max(reduced, std::min(least, rate_)));
   // The new rate proves nothing if it may still be too high.
   if (queue_.get() == Duration{0} && delivered > experiment.rate_before / 3) {
     experiment_ = experiment;
   }
+}
+
+// One packet per round trip overflows no queue, and experiments at lower rates would take seconds.
+// Only a policer, which has no queue, can require less, and it then drops most packets.
+double CongestionControl::rate_min_for_loss() const {
+  const bool is_policed = recent_.sent >= recent_packets / 2 * packet_bytes_ &&
+                          recent_.loss() > 1.5 * tolerated_loss_max;
+  return is_policed ? 0 : packet_bytes_ / in_seconds(longest_round_trip_ + unnoticed_queue);
 }
 
 void CongestionControl::continue_experiment(TimePoint now, const PathFeedback& feedback) {
@@ -220,7 +246,8 @@ void CongestionControl::continue_experiment(TimePoint now, const PathFeedback& f
 }
 
 void CongestionControl::reduce(TimePoint now, double rate) {
-  congested_rate_ = delivered_rate(now);
+  // A few packets show nothing about the capacity, so the rate may then grow quickly.
+  congested_rate_ = delivered_before_ > 0 ? delivered_rate(now) : 0;
   if (steps_ > 0) best_rate_ = congested_rate_;  // the way back has ended here
   rate_ = std::max(rate, rate_min);
   reduced_at_ = changed_at_ = now;

@@ -37,6 +37,9 @@ class CongestionControl {
   // How much one member may get back to back.
   [[nodiscard]] std::size_t run_bytes() const;
 
+  // Call for every ack. Returns since when they have arrived without a pause, during which routes
+  // may have changed unnoticed.
+  TimePoint on_ack(TimePoint now);
   void on_feedback(TimePoint now, const PathFeedback& feedback);
 
  private:
@@ -62,7 +65,9 @@ class CongestionControl {
   bool count_loss(TimePoint now, const PathFeedback& feedback);
   [[nodiscard]] double loss_margin() const;  // in bytes, for chance
   void continue_experiment(TimePoint now, const PathFeedback& feedback);
-  void on_heavy_loss(TimePoint now);
+  void on_heavy_loss(TimePoint now, const PathFeedback& feedback);
+  [[nodiscard]] double initial_rate() const;
+  [[nodiscard]] double rate_min_for_loss() const;
   void reduce(TimePoint now, double rate);
   void grow(TimePoint now, const PathFeedback& feedback);
 
@@ -89,6 +94,8 @@ class CongestionControl {
   TimePoint period_began_{};
   TimePoint previous_period_began_{};
   TimePoint answered_at_{};
+  TimePoint acked_at_{};  // even without feedback
+  TimePoint active_since_{};
   double best_rate_ = 0;
   TimePoint best_rate_at_{};
 
@@ -100,8 +107,10 @@ class CongestionControl {
 
   double tolerated_loss_ = 0;
   TimePoint tolerated_since_{};
-  double excess_loss_ = 0;  // bytes
-  Traffic lossy_;           // since that was last 0
+  double excess_loss_ = 0;         // bytes
+  Traffic lossy_;                  // since that was last 0
+  Traffic recent_;                 // weighted towards the last frames
+  Duration longest_round_trip_{};  // of the last few
   TimePoint counted_at_{};
   std::optional<Experiment> experiment_;
 };

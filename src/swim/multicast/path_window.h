@@ -18,9 +18,11 @@ namespace gossipod::swim {
 struct PathFeedback {
   TimePoint first_sent_at{};
   TimePoint last_sent_at{};
-  Duration excess_delay{};  // of the last one, over the base round trip
+  Duration round_trip{};    // of the last one
+  Duration excess_delay{};  // over the base round trip
   std::size_t sent_bytes = 0;
   std::size_t lost_bytes = 0;
+  bool lost_all_data = false;  // only requests have arrived, as on a path that has narrowed
 };
 
 class PathWindow {
@@ -46,21 +48,26 @@ class PathWindow {
     std::uint32_t answered = 0;                 // frames
     std::uint32_t in_flight = 0;                // including those
     std::optional<std::uint8_t> lost_frames{};  // as in wire::AckFrame, which a relay leaves out
+    TimePoint active_since{};                   // see CongestionControl::on_ack()
     bool follows_outage = false;
+    bool shows_progress = true;  // new bytes of messages have arrived
   };
   // The first ack shows nothing, because its round trip may already include a queue.
   std::optional<PathFeedback> on_ack(TimePoint now, const Ack& ack) {
     const bool is_first = !base_.is_known();
+    base_.forget_if_older(ack.active_since);
     const std::size_t frame_bytes = unanswered_bytes_ / std::max(ack.in_flight, 1U);
     const PathFeedback feedback{.first_sent_at = unanswered_since_,
                                 .last_sent_at = ack.sent_at,
+                                .round_trip = ack.round_trip,
                                 .excess_delay = base_.add(now, ack.round_trip),
                                 .sent_bytes = frame_bytes * ack.answered,
-                                .lost_bytes = frame_bytes * congested_frames(ack)};
+                                .lost_bytes = frame_bytes * congested_frames(ack),
+                                .lost_all_data = ack.answered > 2 && !ack.shows_progress};
     unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
-    queue_.add(feedback.excess_delay);
+    queue_.add(now, feedback.excess_delay);
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
     if (is_queued && feedback.lost_bytes > 0 && feedback.first_sent_at >= reduced_at_) {

@@ -13,6 +13,9 @@ namespace gossipod::swim {
 class BaseRoundTrip {
  public:
   [[nodiscard]] bool is_known() const { return current_ != Duration::max(); }
+  void forget_if_older(TimePoint time) {
+    if (sampled_at_ < time) *this = {};
+  }
   // Returns by how much the sample exceeds it.
   Duration add(TimePoint now, Duration sample) {
     if (now >= period_end_) {
@@ -20,6 +23,7 @@ class BaseRoundTrip {
       period_end_ = now + period;
     }
     current_ = std::min(current_, sample);
+    sampled_at_ = now;
     return sample - std::min(current_, previous_);
   }
 
@@ -29,31 +33,44 @@ class BaseRoundTrip {
   Duration current_ = Duration::max();
   Duration previous_ = Duration::max();
   TimePoint period_end_ = TimePoint::min();
+  TimePoint sampled_at_{};
 };
 
-// Tells a queue from jitter: a queue delays consecutive frames by about the same time.
+// Tells a queue from jitter: a queue delays consecutive frames by about the same time. Acks that
+// arrive together count as one, because a member that was paused answers many frames at once.
 class QueueDelay {
  public:
   // `excess` is a result of BaseRoundTrip::add().
-  void add(Duration excess) {
+  void add(TimePoint now, Duration excess) {
     const Duration step = std::chrono::abs(excess - last_);
     // The limit keeps the start of a queue from counting as jitter.
     jitter_ += (std::min(step, 3 * jitter_ + resolution) - jitter_) / 8;
-    lasting_ = std::min(excess, std::exchange(last_, excess));
+    last_ = excess;
+    if (group_began_ <= now - group_time) {
+      previous_group_ = group_began_ > now - memory ? group_ : Duration{0};
+      group_began_ = now;
+      group_ = excess;
+    }
+    group_ = std::min(group_, excess);
   }
 
   // Zero unless a queue is evident.
   [[nodiscard]] Duration get() const {
-    return lasting_ > resolution + 3 * jitter_ ? lasting_ : Duration{0};
+    const Duration lasting = std::min(group_, previous_group_);
+    return lasting > resolution + 3 * jitter_ ? lasting : Duration{0};
   }
   [[nodiscard]] Duration jitter() const { return jitter_; }
 
  private:
   // Round trips are measured in milliseconds, and include the scheduling of both processes.
   static constexpr Duration resolution = std::chrono::milliseconds{5};
+  static constexpr Duration group_time = std::chrono::milliseconds{2};
+  static constexpr Duration memory = std::chrono::seconds{1};
 
   Duration last_{};
-  Duration lasting_{};  // the smaller of the last two samples
+  TimePoint group_began_ = TimePoint::min();
+  Duration group_{};  // the smallest of its samples
+  Duration previous_group_{};
   Duration jitter_{};
 };
 

@@ -94,7 +94,7 @@ bool Recipient::has_token_of(const wire::AckFrame& ack) const {
   return ack.token == (ack.addressed ? ack_token(token_, who->name()) : wire_token_);
 }
 
-std::optional<PathFeedback> Recipient::on_ack(TimePoint now, TimePoint ack_arrived,
+std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
                                               const wire::AckFrame& ack, const SendWindow& window,
                                               std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return std::nullopt;
@@ -116,14 +116,16 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, TimePoint ack_arriv
   const Duration elapsed =
       std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - ack.time_ms)};
   measure(elapsed);
-  const Duration waited = now - ack_arrived;
+  const Duration waited = now - times.arrived;
   const PathWindow::Ack answer{
       .sent_at = now - elapsed,
       .round_trip = waited <= elapsed ? elapsed - waited : elapsed,
       .answered = ack.serial - answered_,
       .in_flight = serial_ - answered_,
       .lost_frames = ack.relayed ? std::nullopt : std::optional{ack.lost_frames},
-      .follows_outage = is_silent()};
+      .active_since = times.active_since,
+      .follows_outage = is_silent(),
+      .shows_progress = progressed};
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (!ack.relayed) unit_loss_.on_ack(now, ack.serial, ack.lost_frames);
