@@ -31,6 +31,7 @@ class Fifo {
   }
   [[nodiscard]] T& front() { return items_[head_]; }
   [[nodiscard]] T& back() { return items_.back(); }
+  [[nodiscard]] const T& operator[](std::size_t index) const { return items_[head_ + index]; }
   [[nodiscard]] bool empty() const { return head_ == items_.size(); }
   [[nodiscard]] std::size_t size() const { return items_.size() - head_; }
   void clear() {

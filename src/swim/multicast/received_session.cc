@@ -86,7 +86,7 @@ std::size_t ReceivedSession::Slot::cost() const {
 void ReceivedSession::append(StoredMessage message) {
   bytes_ += StoredMessage::cost(message.payload.size());
   message.payload = payloads_.push(message.payload);
-  in_order_.push_back(message);
+  in_order_.push(message);
   ++next_;
 }
 
@@ -125,15 +125,16 @@ std::uint64_t ReceivedSession::extend_back(MessageIndex index) {
   const MessageIndex before = std::exchange(first_, index);
   // Freed messages could no longer be told from missing ones.
   if (kept_from_ != before) return before - index;
-  for (MessageIndex at = in_order_from(); const StoredMessage& message : in_order_) {
-    Slot& slot = stored_[at++];
+  for (std::size_t i = 0; i < in_order_.size(); ++i) {
+    const StoredMessage& message = in_order_[i];
+    Slot& slot = stored_[in_order_from() + i];
     slot.payload.assign(message.payload.begin(), message.payload.end());
     slot.message = {slot.payload, message.accepted, message.deadline, message.content};
     slot.size = static_cast<std::uint32_t>(slot.payload.size());
     slot.arrived = message.accepted;
     slot.complete = true;
   }
-  in_order_.clear();
+  in_order_ = {};
   payloads_ = {};
   kept_from_ = next_ = index;
   return 0;
@@ -157,7 +158,7 @@ void ReceivedSession::erase_before(MessageIndex index) {
   for (MessageIndex at = in_order_from(); at < std::min(index, next_); ++at) {
     last_freed_ = in_order_.front().accepted;
     bytes_ -= StoredMessage::cost(in_order_.front().payload.size());
-    in_order_.pop_front();
+    in_order_.pop();
     payloads_.pop();
   }
   while (!stored_.empty() && stored_.begin()->first < index) {

@@ -5,11 +5,11 @@
 #include <gossipod/bytes.h>
 
 #include <cstddef>
-#include <deque>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "swim/common/fifo.h"
 #include "swim/multicast/payload_store.h"
 #include "swim/multicast/stored_message.h"
 
@@ -88,7 +88,8 @@ class ReceivedSession {
   void advance();
   void erase_before(MessageIndex index);
 
-  std::deque<StoredMessage> in_order_;   // they end before `next_`
+  // A deque would take over 500 bytes for every sender, even while it is empty.
+  Fifo<StoredMessage, 64> in_order_;     // they end before `next_`
   PayloadStore payloads_;                // for those
   std::map<MessageIndex, Slot> stored_;  // from `next_` on
   std::optional<TimePoint> last_freed_;
