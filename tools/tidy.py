@@ -79,8 +79,8 @@ PUBLIC_LAYER = {
 }
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
-    "src/capi": ["capi/", "base/key_text.h", "base/option_table.h", "base/secret.h",
-                 "base/value_text.h", "runtime/posix/ready_flag.h"],
+    "src/capi": ["capi/", "base/endpoint_text.h", "base/key_text.h", "base/option_table.h",
+                 "base/secret.h", "base/value_text.h", "runtime/posix/ready_flag.h"],
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/source.h", "base/utf8.h", "base/value_text.h",
                 "serf/machine.h", "serf/messages.h",

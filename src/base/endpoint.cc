@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "base/endpoint_text.h"
 #include "base/link_local.h"
 #include "base/text.h"
 
@@ -95,16 +96,15 @@ std::optional<Endpoint> Endpoint::from_ip(std::string_view ip, std::uint16_t por
 }
 
 std::string ip_to_string(const Endpoint& endpoint) {
-  std::array<char, INET6_ADDRSTRLEN> text{};
-  ::inet_ntop(endpoint.is_v4() ? AF_INET : AF_INET6, endpoint.address().data(), text.data(),
-              static_cast<socklen_t>(text.size()));
-  return text.data();
+  EndpointText text;
+  text.assign_ip(endpoint);
+  return std::string{text.view()};
 }
 
 std::string to_string(const Endpoint& endpoint) {
-  const std::string ip = ip_to_string(endpoint);
-  const std::string port = std::to_string(endpoint.port);
-  return endpoint.is_v4() ? ip + ":" + port : "[" + ip + "]:" + port;
+  EndpointText text;
+  text.assign(endpoint);
+  return std::string{text.view()};
 }
 
 Result<HostPort> parse_host_port(std::string_view text) {

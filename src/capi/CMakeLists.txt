@@ -5,7 +5,7 @@ set(serf_sources
 gossipod_layer(capi UNIT node
   USES cluster
   SOURCES
-    begin.cc callbacks.cc config.cc endpoint_text.cc event_runs.cc events.cc failures.cc keys.cc
+    begin.cc callbacks.cc config.cc event_runs.cc events.cc failures.cc keys.cc
     members.cc messages.cc names.cc node.cc operations.cc state_snapshots.cc state_updates.cc
     state_views.cc stats.cc texts.cc views.cc
   SERF_SOURCES ${serf_sources})

@@ -41,7 +41,7 @@ EventView::EventView(const Event& event) : gossipod_event{} {
   kind = static_cast<std::int32_t>(event.kind);
   cause = static_cast<std::int32_t>(event.cause);
   member = is_message || is_missed ? nullptr : subject_.emplace(event.member).get();
-  from = from_.bytes();
+  from = {from_.view().data(), from_.view().size()};
   data = bytes_of(event.data);
   sender_name = bytes_of(event.sender_name);
   by = bytes_of(event.by);

@@ -9,7 +9,7 @@
 #include <string>
 #include <utility>
 
-#include "capi/endpoint_text.h"
+#include "base/endpoint_text.h"
 #include "capi/state_views.h"
 
 namespace gossipod::capi {

@@ -28,7 +28,7 @@ def broadcast_through_firewall(scenario):
         until(lambda sent=sent: all(len(node.seen("message")) >= sent for node in receivers),
               "every message has arrived", sender)
     scenario.no_deaths()
-    dropped = scenario.network.counted_packets()
+    dropped = sum(scenario.network.counters())
     report = f"{dropped} units were dropped"
     if dropped > DROPPED_UNITS_MAX * len(receivers):
         raise Missing(report)

@@ -69,10 +69,10 @@ class RoutedNetwork(Network):
             "flush ruleset\ntable inet chaos {\nchain forward_rules {\n"
             f"type filter hook forward priority 0; policy accept;\n{lines}}}\n}}\n"))
 
-    def counted_packets(self):
-        """The sum of the counters in those rules."""
+    def counters(self):
+        """The packets that each counter in those rules has counted."""
         rules = self._on_router("nft", "list", "ruleset")
-        return sum(map(int, re.findall(r"counter packets (\d+)", rules)))
+        return [int(count) for count in re.findall(r"counter packets (\d+)", rules)]
 
     def track_connections(self, idle_seconds):
         """A stateful firewall that forgets idle TCP connections and then drops their packets."""

@@ -9,6 +9,8 @@
 #include <cstdint>
 #include <span>
 
+#include "base/datagram_unit.h"
+
 namespace gossipod::runtime {
 
 class Segmentation {
@@ -32,11 +34,10 @@ class Segmentation {
         break;
       }
     }
-    // A small unit saves little, and losing it would take a probe and its repetition together.
-    return length >= segments_min ? length : 1;
+    return length >= unit_datagrams_min ? length : 1;
   }
   [[nodiscard]] bool finds_unit(std::span<const TxDatagram> datagrams) const {
-    for (; datagrams.size() >= segments_min; datagrams = datagrams.subspan(1)) {
+    for (; datagrams.size() >= unit_datagrams_min; datagrams = datagrams.subspan(1)) {
       if (unit_length(datagrams) > 1) return true;
     }
     return false;
@@ -49,7 +50,6 @@ class Segmentation {
   }
 
  private:
-  static constexpr std::size_t segments_min = 4;  // swim::FrameStreak relies on it
   static constexpr std::uint32_t pause_datagrams = 1024;
 
   std::uint32_t pause_left_ = 0;

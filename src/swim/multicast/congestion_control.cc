@@ -169,7 +169,7 @@ Duration CongestionControl::allowed_queue_growth(TimePoint now) {
 }
 
 void CongestionControl::measure_delivery(TimePoint now, const PathFeedback& feedback) {
-  if (now - std::exchange(answered_at_, now) > pause_min) {
+  if (period_began_ < active_since_) {
     delivered_ = delivered_before_ = 0;
     period_began_ = previous_period_began_ = now;
     return;

@@ -93,7 +93,6 @@ class CongestionControl {
   double delivered_before_ = 0;
   TimePoint period_began_{};
   TimePoint previous_period_began_{};
-  TimePoint answered_at_{};
   TimePoint acked_at_{};  // even without feedback
   TimePoint active_since_{};
   double best_rate_ = 0;

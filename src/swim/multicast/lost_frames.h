@@ -18,6 +18,10 @@ class LostFrames {
     if (ahead < 0) --count_;
   }
   [[nodiscard]] std::uint8_t count() const { return static_cast<std::uint8_t>(count_); }
+  // The difference between two counts, which wrap around.
+  [[nodiscard]] static int change(std::uint8_t before, std::uint8_t after) {
+    return (after - before + 384) % 256 - 128;
+  }
 
  private:
   std::uint32_t token_ = 0;
@@ -30,7 +34,7 @@ class LossReports {
  public:
   // Returns the number of frames that are newly lost.
   std::uint32_t add(std::uint8_t count) {
-    const int change = (count - std::exchange(count_, count) + 384) % 256 - 128;  // the shorter way
+    const int change = LostFrames::change(std::exchange(count_, count), count);
     if (change < 0) {
       const int reach = std::max(reach_, -change);
       in_doubt_ = std::min(in_doubt_ - change + 2 * (reach - reach_), in_doubt_max);

@@ -10,13 +10,14 @@
 #include <cstdint>
 #include <utility>
 
+#include "base/datagram_unit.h"
+#include "swim/multicast/lost_frames.h"
+
 namespace gossipod::swim {
 
 // The latest frames that could form a unit.
 class FrameStreak {
  public:
-  static constexpr std::uint32_t unit_min = 4;  // frames; sockets send fewer one by one
-
   void add(TimePoint now, std::uint32_t token, std::size_t bytes) {
     const bool continues = at_ == now && token_ == token;
     frames_ = continues ? frames_ + 1 : 1;
@@ -29,7 +30,7 @@ class FrameStreak {
   [[nodiscard]] std::uint32_t unit_frames() const { return unit_frames_; }
   // True if one more frame for this member could make a unit.
   [[nodiscard]] bool is_almost_unit(TimePoint now, std::uint32_t token) const {
-    return at_ == now && token_ == token && frames_ + 1 >= unit_min;
+    return at_ == now && token_ == token && frames_ + 1 >= unit_datagrams_min;
   }
 
  private:
@@ -48,7 +49,7 @@ class UnitLoss {
 
   // The frame with this serial is the last of `unit_frames` so far.
   void on_sent(std::uint32_t serial, std::uint32_t unit_frames) {
-    if (unit_frames < FrameStreak::unit_min) return;
+    if (unit_frames < unit_datagrams_min) return;
     if (frames_ == 0) {
       lost_ = 0;
     } else if (unit_frames != frames_ + 1U || serial != last_ + 1) {
@@ -60,14 +61,13 @@ class UnitLoss {
 
   // The arguments are fields of wire::AckFrame.
   void on_ack(TimePoint now, std::uint32_t serial, std::uint8_t lost_frames) {
-    const auto newly_lost = static_cast<std::int8_t>(lost_frames - reported_);
-    reported_ = lost_frames;
+    const int newly_lost = LostFrames::change(std::exchange(reported_, lost_frames), lost_frames);
     const auto behind = static_cast<std::int32_t>(last_ - serial);
     if (frames_ == 0 || behind >= frames_) return;
     lost_ = static_cast<std::int16_t>(lost_ + newly_lost);
     if (behind > 0) return;
     // The ends of a unit may have been split off, and have arrived.
-    const int lost_min = std::max<int>(FrameStreak::unit_min, std::exchange(frames_, 0) / 2);
+    const int lost_min = std::max<int>(unit_datagrams_min, std::exchange(frames_, 0) / 2);
     failures_ = lost_ >= lost_min ? std::min<std::uint8_t>(failures_ + 1, failures_max) : 0;
     if (failures_ < failures_min) return;
     paused_until_ = now + first_pause * (1 << (failures_ - failures_min));

@@ -1,22 +1,31 @@
-#include "capi/endpoint_text.h"
+#include "base/endpoint_text.h"
 
 #include <charconv>
 #include <cstddef>
 
-namespace gossipod::capi {
+namespace gossipod {
 
-// inet_ntop() calls sprintf() for each number, which would double the cost of a message.
 void EndpointText::assign(const Endpoint& endpoint) {
   size_ = 0;
   if (endpoint.is_v4()) {
     append_v4(endpoint.address());
   } else {
     append("[");
-    append_v6(endpoint);
+    append_v6(endpoint.address());
     append("]");
   }
   append(":");
   append_number(endpoint.port, 10);
+  text_[size_] = '\0';
+}
+
+void EndpointText::assign_ip(const Endpoint& endpoint) {
+  size_ = 0;
+  if (endpoint.is_v4()) {
+    append_v4(endpoint.address());
+  } else {
+    append_v6(endpoint.address());
+  }
   text_[size_] = '\0';
 }
 
@@ -37,8 +46,7 @@ void EndpointText::append_v4(Bytes address) {
 }
 
 // RFC 5952: "::" replaces the first of the longest runs of two or more zero groups.
-void EndpointText::append_v6(const Endpoint& endpoint) {
-  const Bytes address = endpoint.address();
+void EndpointText::append_v6(Bytes address) {
   constexpr std::size_t groups = 8;
   const auto group = [&](std::size_t i) { return 256U * address[2 * i] + address[2 * i + 1]; };
   std::size_t gap_begin = groups;
@@ -49,8 +57,10 @@ void EndpointText::append_v6(const Endpoint& endpoint) {
     gap_size = zeros;
     gap_begin = i + 1 - zeros;
   }
-  // C libraries disagree about the obsolete IPv4-compatible addresses.
-  if (gap_begin == 0 && gap_size == 6) return append(ip_to_string(endpoint));
+  if (gap_begin == 0 && gap_size == 6) {  // an IPv4-compatible address
+    append("::");
+    return append_v4(address.last(4));
+  }
   for (std::size_t i = 0; i < groups; ++i) {
     if (i == gap_begin) {
       append("::");
@@ -62,4 +72,4 @@ void EndpointText::append_v6(const Endpoint& endpoint) {
   }
 }
 
-}  // namespace gossipod::capi
+}  // namespace gossipod
