@@ -51,6 +51,7 @@ struct VirtualTally {
 struct VirtualBottleneck {
   std::uint64_t bytes_per_second = 0;  // 0: unlimited
   std::size_t queue_bytes = 0;
+  std::size_t burst_bytes = 0;  // pass without delay; with no queue, the link is a policer
 };
 
 // What a middlebox does with the packets of a TCP connection that it has forgotten.

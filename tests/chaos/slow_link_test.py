@@ -18,7 +18,6 @@ from support.harness import Missing, until
 from support.network import run
 from support.sandbox import entered
 
-LINK_BYTES_PER_SECOND = 250_000
 MESSAGE_BYTES = 400
 SECONDS = 20
 TCP_PORT = 5201
@@ -27,15 +26,35 @@ TCP_PORT = 5201
 class Link:
     """A token bucket on the sender's own interface."""
 
+    bytes_per_second = 250_000
+    settling_seconds = 0
+
     def __init__(self, network, latency):
         self.inside = network.inside(0)
         run(*self.inside, "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
             "rate", "2mbit", "burst", "4kb", "latency", latency)
 
     def counters(self):
+        """The packets that were sent into the link, and those that it dropped."""
         text = subprocess.run([*self.inside, "tc", "-s", "-j", "qdisc", "show", "dev", "eth0"],
                               stdout=subprocess.PIPE, text=True, check=True).stdout
-        return json.loads(text)[0]
+        counters = json.loads(text)[0]
+        return counters["packets"] + counters["drops"], counters["drops"]
+
+
+class Policer:
+    """A token bucket in the router that drops the sender's excess without queueing it."""
+
+    settling_seconds = 10
+
+    def __init__(self, network, kbytes):
+        self.network, self.bytes_per_second = network, kbytes * 1024
+        sender = f"ip saddr {network.address(0)}"
+        network.filter(f"{sender} counter",
+                       f"{sender} limit rate over {kbytes} kbytes/second counter drop")
+
+    def counters(self):
+        return self.network.counters()
 
 
 class Transfer:
@@ -69,24 +88,25 @@ def deliveries(receivers):
     return sum(len(node.seen("message")) for node in receivers)
 
 
-def overload(scenario, latency, algorithm=None):
+def overload(scenario, link, algorithm=None):
     """Returns the broadcasts' share of the link, the loss in its queue, and the share of TCP."""
     sender, *receivers = scenario.cluster.running()
-    link = Link(scenario.network, latency)
-    per_second = 1.25 * LINK_BYTES_PER_SECOND / MESSAGE_BYTES / len(receivers)
+    per_second = 1.25 * link.bytes_per_second / MESSAGE_BYTES / len(receivers)
     with contextlib.ExitStack() as stack:
         transfer = algorithm and Transfer(scenario.network, algorithm, stack)
-        start, sent = time.monotonic(), 0
+        start, sent, before = time.monotonic(), 0, None
         while (elapsed := time.monotonic() - start) < SECONDS:
+            if not before and elapsed >= link.settling_seconds:
+                before = link.counters()
             while sent < elapsed * per_second:
                 text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
                 sender.write(f"broadcast {text}")
                 sent += 1
             time.sleep(0.01)  # paces the load
-        capacity = LINK_BYTES_PER_SECOND * elapsed
+        capacity = link.bytes_per_second * elapsed
         use = deliveries(receivers) * MESSAGE_BYTES / capacity
         tcp_use = transfer.received / capacity if transfer else 0
-        counters = link.counters()
+        packets, dropped = (new - old for new, old in zip(link.counters(), before, strict=True))
     until(lambda: deliveries(receivers) >= sent * len(receivers), "every message has arrived",
           sender, patience=90)
     for node in scenario.cluster.running():
@@ -94,11 +114,11 @@ def overload(scenario, latency, algorithm=None):
             raise Missing(f"{node.name} reported {suspicions}")
     if deliveries(receivers) != sent * len(receivers):
         raise Missing("a message arrived twice")
-    return use, counters["drops"] / (counters["packets"] + counters["drops"]), tcp_use
+    return use, dropped / packets, tcp_use
 
 
-def alone(scenario, latency):
-    use, loss, _ = overload(scenario, latency)
+def alone(scenario, link):
+    use, loss, _ = overload(scenario, link)
     report = f"payload {use:.0%} of the link, loss {loss:.1%}"
     if use < 0.7 or loss >= 0.1:
         raise Missing(report)
@@ -106,7 +126,7 @@ def alone(scenario, latency):
 
 
 def beside_tcp(scenario, latency, algorithm):
-    use, loss, tcp_use = overload(scenario, latency, algorithm)
+    use, loss, tcp_use = overload(scenario, Link(scenario.network, latency), algorithm)
     report = f"payload {use:.0%} of the link, TCP {tcp_use:.0%}, loss of both {loss:.1%}"
     if tcp_use < 0.25 or use < 0.1:
         raise Missing(report)
@@ -115,17 +135,22 @@ def beside_tcp(scenario, latency, algorithm):
 
 @case(2)
 def one_receiver(scenario):
-    return alone(scenario, "50ms")
+    return alone(scenario, Link(scenario.network, "50ms"))
 
 
 @case(10)
 def nine_receivers(scenario):
-    return alone(scenario, "50ms")
+    return alone(scenario, Link(scenario.network, "50ms"))
 
 
 @case(4)
 def long_queue(scenario):
-    return alone(scenario, "1s")
+    return alone(scenario, Link(scenario.network, "1s"))
+
+
+@case(2)
+def policer(scenario):
+    return alone(scenario, Policer(scenario.network, 100))
 
 
 @case(4)

@@ -107,6 +107,47 @@ INSTANTIATE_TEST_SUITE_P(
              std::to_string(path.loss_percent);
     });
 
+// A policer drops the excess without queueing it, so its loss looks random at first.
+TEST_F(Congestion, TheRateSettlesBehindAPolicer) {
+  for (const int burst_ms : {100, 1000}) {
+    for (const Path& path : {Path{256, 0, 0, 3}, Path{800, 0, 0, 1}, Path{2000, 0, 0, 3},
+                             Path{2000, 0, 40, 9}, Path{10'000, 0, 4, 3}}) {
+      SCOPED_TRACE(testing::Message() << path.kbit << " kbit, burst " << burst_ms);
+      start_on(path);
+      VirtualBottleneck policer = path.link();
+      policer.burst_bytes = policer.bytes_per_second * static_cast<unsigned>(burst_ms) / 1000;
+      world->loop().set_bottlenecks(world->address_of(0), policer);
+      overload(path, path.receivers, 10s);  // the search for the rate
+      const Usage usage = overload(path, path.receivers, 30s);
+      EXPECT_GE(usage.use, 0.7);
+      EXPECT_LT(usage.loss, 0.1);
+      expect_all_delivered(2min);
+    }
+  }
+}
+
+TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthers) {
+  const Path offered{800, 0, 2, 3};
+  start_on(offered);
+  world->loop().set_bottlenecks(world->address_of(1), {},
+                                {.bytes_per_second = 32'000, .burst_bytes = 8'000});
+  for (int second = 0; second < 30; ++second) {
+    overload(offered, 1, 1s);
+    EXPECT_LT(lacking(2), 200U) << second;  // half a second's messages
+  }
+}
+
+TEST_F(Congestion, TheRateRecoversOnceAPolicerIsGone) {
+  const Path path{256, 0, 2, 3};
+  start_on(path);
+  world->loop().set_bottlenecks(world->address_of(0),
+                                {.bytes_per_second = 32'000, .burst_bytes = 8'000});
+  overload(path, path.receivers, 15s);
+  world->loop().set_bottlenecks(world->address_of(0), {});
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0, message_bytes));  // 3 minutes at that rate
+  expect_all_delivered(15s);
+}
+
 TEST_F(Congestion, ABacklogIsNotGossipedToMembersWhoseFirstAcksWereLate) {
   const Path path{2000, 50, 300, 4};
   start_on(path);

@@ -46,10 +46,14 @@ class Bottlenecks {
       return Duration{
           static_cast<Duration::rep>(amount * 1'000'000'000 / queue.link.bytes_per_second)};
     };
-    if (queue.empty_at - now > time_for(queue.link.queue_bytes)) return std::nullopt;
     constexpr std::size_t header_bytes = 42;
-    queue.empty_at = std::max(queue.empty_at, now) + time_for(bytes + header_bytes);
-    return queue.empty_at;
+    const Duration own_time = time_for(bytes + header_bytes);
+    const Duration burst_time = time_for(queue.link.burst_bytes);
+    const Duration ahead_max =
+        time_for(queue.link.queue_bytes) + std::max(burst_time - own_time, Duration{0});
+    if (queue.empty_at - now > ahead_max) return std::nullopt;
+    queue.empty_at = std::max(queue.empty_at, now) + own_time;
+    return std::max(queue.empty_at - burst_time, now);
   }
 
   Queues outgoing_;

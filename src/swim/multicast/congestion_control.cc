@@ -47,7 +47,6 @@ constexpr double excess_loss_units = 2.5;
 constexpr double experiment_units = 32;
 constexpr double tolerated_loss_max = 0.35;
 constexpr Duration tolerance_half_life = 30s;
-constexpr double recent_packets = 64;
 constexpr Duration unnoticed_queue = 10ms;
 
 double in_seconds(Duration span) { return std::chrono::duration<double>(span).count(); }
@@ -68,17 +67,22 @@ double CongestionControl::initial_rate() const {
   return initial_packets_per_second * packet_bytes_;
 }
 
+double CongestionControl::paced_rate() const {
+  return std::min(rate_, policer_.bytes_per_second());
+}
+
 // --- Sending
 
 void CongestionControl::on_limited(TimePoint now) {
   if (limited_at_ <= changed_at_) limited_since_ = now;
   if (is_calm(now) && limited_at_ < now - pause_min) burst_ended_at_ = now + burst_time;
   limited_at_ = now;
+  policer_.on_limited();
 }
 
 void CongestionControl::on_sent(TimePoint now, std::size_t bytes, std::size_t members) {
   const auto time_for = [this](double amount) {
-    return Duration{static_cast<Duration::rep>(1e9 * amount / rate_)};
+    return Duration{static_cast<Duration::rep>(1e9 * amount / paced_rate())};
   };
   members_ = static_cast<double>(members);
   const double burst =
@@ -87,6 +91,7 @@ void CongestionControl::on_sent(TimePoint now, std::size_t bytes, std::size_t me
                  time_for(static_cast<double>(bytes));
   unasked_bytes_ += static_cast<double>(bytes);
   sent_bytes_ += static_cast<double>(bytes);
+  policer_.on_sent(bytes);
 }
 
 bool CongestionControl::is_ack_due() const { return unasked_bytes_ >= 2 * loss_unit(); }
@@ -96,7 +101,7 @@ bool CongestionControl::wants_acks(TimePoint now) const {
 }
 
 std::size_t CongestionControl::run_bytes() const {
-  return static_cast<std::size_t>(rate_ * in_seconds(run_time));
+  return static_cast<std::size_t>(paced_rate() * in_seconds(run_time));
 }
 
 bool CongestionControl::is_calm(TimePoint now) const { return reduced_at_ <= now - calm_after; }
@@ -108,7 +113,10 @@ double CongestionControl::loss_unit() const {
 // --- Feedback
 
 TimePoint CongestionControl::on_ack(TimePoint now) {
-  if (now - std::exchange(acked_at_, now) > pause_min) active_since_ = now;
+  if (now - std::exchange(acked_at_, now) > pause_min) {
+    active_since_ = now;
+    policer_.restart(now);
+  }
   return active_since_;
 }
 
@@ -117,6 +125,7 @@ void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback)
   longest_round_trip_ =
       std::max(feedback.round_trip, longest_round_trip_ - longest_round_trip_ / 8);
   measure_delivery(now, feedback);
+  policer_.on_feedback(now, feedback, queue_.get() > Duration{0});
   if (feedback.last_sent_at < reduced_at_) {
     // Behind a long queue, the effect of a reduction shows too late.
     if (queue_.get() > long_queue && delivered_before_ > 0 &&
@@ -157,7 +166,7 @@ void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback)
       return;
     }
   }
-  if (!experiment_) grow(now, feedback);
+  if (!experiment_ && rate_ < policer_.bytes_per_second()) grow(now, feedback);
 }
 
 Duration CongestionControl::allowed_queue_growth(TimePoint now) {
@@ -204,8 +213,6 @@ bool CongestionControl::count_loss(TimePoint now, const PathFeedback& feedback) 
   if (excess_loss_ == 0) lossy_ = {};
   excess_loss_ = std::max(excess_loss_ + static_cast<double>(feedback.lost_bytes) - allowed, 0.0);
   lossy_.add(feedback);
-  recent_.add(feedback);
-  if (recent_.sent > recent_packets * loss_unit()) recent_ = {recent_.sent / 2, recent_.lost / 2};
   return excess_loss_ > loss_margin();
 }
 
@@ -226,11 +233,9 @@ void CongestionControl::on_heavy_loss(TimePoint now, const PathFeedback& feedbac
 }
 
 // One packet per round trip overflows no queue, and experiments at lower rates would take seconds.
-// Only a policer, which has no queue, can require less, and it then drops most packets.
+// Only a policer can require less; see PolicerLimit.
 double CongestionControl::rate_min_for_loss() const {
-  const bool is_policed = recent_.sent >= recent_packets / 2 * packet_bytes_ &&
-                          recent_.loss() > 1.5 * tolerated_loss_max;
-  return is_policed ? 0 : packet_bytes_ / in_seconds(longest_round_trip_ + unnoticed_queue);
+  return packet_bytes_ / in_seconds(longest_round_trip_ + unnoticed_queue);
 }
 
 void CongestionControl::continue_experiment(TimePoint now, const PathFeedback& feedback) {

@@ -13,6 +13,7 @@
 #include <optional>
 
 #include "swim/multicast/path_window.h"
+#include "swim/multicast/policer_limit.h"
 #include "swim/multicast/queue_delay.h"
 
 namespace gossipod::swim {
@@ -55,6 +56,7 @@ class CongestionControl {
     Traffic traffic{};
   };
 
+  [[nodiscard]] double paced_rate() const;
   [[nodiscard]] bool is_calm(TimePoint now) const;
   // The bytes that tend to be lost together.
   [[nodiscard]] double loss_unit() const;
@@ -108,10 +110,10 @@ class CongestionControl {
   TimePoint tolerated_since_{};
   double excess_loss_ = 0;         // bytes
   Traffic lossy_;                  // since that was last 0
-  Traffic recent_;                 // weighted towards the last frames
   Duration longest_round_trip_{};  // of the last few
   TimePoint counted_at_{};
   std::optional<Experiment> experiment_;
+  PolicerLimit policer_;
 };
 
 }  // namespace gossipod::swim

@@ -2,6 +2,8 @@
 // that, because a frame that is only overtaken leaves a gap too.
 #pragma once
 
+#include <gossipod/time.h>
+
 #include <algorithm>
 #include <cstdint>
 #include <utility>
@@ -52,6 +54,32 @@ class LossReports {
   int in_doubt_ = 0;
   int reach_ = 0;  // the most late frames that one ack has reported
   std::uint8_t count_ = 0;
+};
+
+// When a path last lost more than a stray frame.
+class LossHistory {
+ public:
+  void add(TimePoint now, std::uint32_t answered, std::uint32_t missing) {
+    const float stray = stray_share * static_cast<float>(answered);
+    excess_ = std::clamp(excess_ + static_cast<float>(missing) - stray, 0.0F, excess_max);
+    frames_ = std::min(frames_ + answered, frames_min);
+    if (missing == 0 || excess_ < excess_max) return;
+    lossy_at_ = now;
+    frames_ = 0;
+  }
+  // `never` until enough frames have followed.
+  [[nodiscard]] TimePoint lossless_since() const {
+    return frames_ < frames_min ? never : lossy_at_;
+  }
+
+ private:
+  static constexpr float stray_share = 0.02F;
+  static constexpr float excess_max = 2.5F;  // frames
+  static constexpr std::uint32_t frames_min = 16;
+
+  TimePoint lossy_at_ = TimePoint::min();
+  std::uint32_t frames_ = 0;  // since then
+  float excess_ = 0;
 };
 
 }  // namespace gossipod::swim

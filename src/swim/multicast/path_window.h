@@ -21,8 +21,10 @@ struct PathFeedback {
   Duration round_trip{};    // of the last one
   Duration excess_delay{};  // over the base round trip
   std::size_t sent_bytes = 0;
-  std::size_t lost_bytes = 0;
-  bool lost_all_data = false;  // only requests have arrived, as on a path that has narrowed
+  std::size_t missing_bytes = 0;
+  std::size_t lost_bytes = 0;        // the missing ones that no outage or narrow path explains
+  bool lost_all_data = false;        // only requests have arrived, as on a path that has narrowed
+  TimePoint lossless_since = never;  // see LossHistory
 };
 
 class PathWindow {
@@ -57,13 +59,17 @@ class PathWindow {
     const bool is_first = !base_.is_known();
     base_.forget_if_older(ack.active_since);
     const std::size_t frame_bytes = unanswered_bytes_ / std::max(ack.in_flight, 1U);
+    const std::uint32_t missing = missing_frames(ack);
+    history_.add(now, ack.answered, missing);
     const PathFeedback feedback{.first_sent_at = unanswered_since_,
                                 .last_sent_at = ack.sent_at,
                                 .round_trip = ack.round_trip,
                                 .excess_delay = base_.add(now, ack.round_trip),
                                 .sent_bytes = frame_bytes * ack.answered,
-                                .lost_bytes = frame_bytes * congested_frames(ack),
-                                .lost_all_data = ack.answered > 2 && !ack.shows_progress};
+                                .missing_bytes = frame_bytes * missing,
+                                .lost_bytes = frame_bytes * congested_frames(ack, missing),
+                                .lost_all_data = ack.answered > 2 && !ack.shows_progress,
+                                .lossless_since = history_.lossless_since()};
     unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
@@ -106,10 +112,15 @@ class PathWindow {
     drained_at_ = now;
   }
 
+  std::uint32_t missing_frames(const Ack& ack) {
+    if (ack.lost_frames) return std::min(losses_.add(*ack.lost_frames), ack.answered);
+    // Without a count, only total loss shows: all but the frame that requested the ack.
+    return ack.shows_progress ? 0 : std::max(ack.answered, 1U) - 1;
+  }
+
   // What an outage or a path for short datagrams has dropped is no sign of congestion.
-  std::uint32_t congested_frames(const Ack& ack) {
+  std::uint32_t congested_frames(const Ack& ack, std::uint32_t lost) {
     if (!ack.lost_frames) return 0;
-    const std::uint32_t lost = std::min(losses_.add(*ack.lost_frames), ack.answered);
     const bool has_long_frame = last_long_ + ack.in_flight > sent_;
     if (trial_ && trial_->frame + ack.in_flight <= sent_ + ack.answered) {
       if (lost == 0 && !ack.follows_outage) passed_bytes_ = trial_->bytes;
@@ -126,6 +137,7 @@ class PathWindow {
   BaseRoundTrip base_;
   QueueDelay queue_;
   LossReports losses_;
+  LossHistory history_;
   std::uint64_t sent_ = 0;        // frames
   std::size_t passed_bytes_ = 0;  // a frame of this size has arrived
   std::uint64_t last_long_ = 0;   // the last frame that was clearly longer

@@ -1,0 +1,77 @@
+#include "swim/multicast/policer_limit.h"
+
+#include <algorithm>
+#include <chrono>
+#include <utility>
+
+namespace gossipod::swim {
+namespace {
+
+using namespace std::chrono_literals;
+
+constexpr Duration period_min = 1s;
+constexpr double period_bytes_min = 12 << 10;
+constexpr double limit_min = 12 << 10;  // bytes per second
+// Fewer may be an outage, or the search for a frame size that passes.
+constexpr int lossy_periods_min = 4;
+constexpr double suspicious_loss = 0.08;  // half of it once there is a limit
+constexpr double random_loss_max = 0.7;
+constexpr Duration tolerance = 30s;  // for loss that a limit did not reduce
+
+constexpr double headroom = 0.9;
+constexpr double remaining_share_min = 0.4;  // very heavy loss is measured only roughly
+constexpr double first_growth = 0.02;        // doubles with each clean period
+
+}  // namespace
+
+void PolicerLimit::restart(TimePoint now) {
+  period_ = {.began = now};
+  limit_ = unlimited;
+  lossy_periods_ = 0;
+}
+
+void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool is_queued) {
+  if (feedback.last_sent_at < period_.began) return;
+  const bool follows_loss = has_limit() || lossy_periods_ > 0;
+  if (follows_loss && feedback.lossless_since < lossy_since_) return restart(now);
+  period_.answered += static_cast<double>(feedback.sent_bytes);
+  if (!is_queued) period_.missing += static_cast<double>(feedback.missing_bytes);
+  if (now - period_.began < period_min || period_.answered < period_bytes_min) return;
+
+  const Period ended = std::exchange(period_, {.began = now});
+  if (!follows_loss) lossy_since_ = ended.began;
+  const double loss = ended.missing / ended.answered;
+  const double rate = ended.sent / std::chrono::duration<double>(now - ended.began).count();
+  const bool is_lossy = loss > random_loss_max || (loss >= loss_min(now) && ended.limited);
+  if (!is_lossy) return on_clean_period(rate);
+  on_lossy_period(now, rate, loss);
+}
+
+double PolicerLimit::loss_min(TimePoint now) const {
+  const double least = has_limit() ? suspicious_loss / 2 : suspicious_loss;
+  return now < tolerant_until_ ? std::max(least, 1.5 * tolerated_loss_) : least;
+}
+
+void PolicerLimit::on_lossy_period(TimePoint now, double rate, double loss) {
+  const double loss_before = std::exchange(previous_loss_, loss);
+  if (++lossy_periods_ < lossy_periods_min && !has_limit()) return;
+  // After growth, the policer's burst allowance hides part of the first period's loss.
+  const bool is_comparable = has_limit() && lossy_periods_ > 2;
+  if (is_comparable && loss > 0.8 * loss_before && loss <= random_loss_max) {
+    tolerated_loss_ = loss;
+    tolerant_until_ = now + tolerance;
+    // Light loss is too uncertain to end the limit, which then only grows again.
+    if (loss >= suspicious_loss) restart(now);
+    return;
+  }
+  limit_ = std::max(headroom * rate * std::max(1 - loss, remaining_share_min), limit_min);
+  growth_ = 0;
+}
+
+void PolicerLimit::on_clean_period(double rate) {
+  lossy_periods_ = 0;
+  growth_ = std::clamp(2 * growth_, first_growth, 1.0);
+  limit_ = limit_ < 4 * rate ? limit_ * (1 + growth_) : unlimited;
+}
+
+}  // namespace gossipod::swim

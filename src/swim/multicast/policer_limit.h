@@ -1,0 +1,54 @@
+// PolicerLimit: an upper limit for the sending rate behind a policer, which drops the excess
+// without queueing it. At first that looks like random loss, or like a path for short datagrams,
+// and CongestionControl tolerates it. Over seconds it differs: the loss affects every member, and
+// it falls with the rate.
+#pragma once
+
+#include <gossipod/time.h>
+
+#include <cstddef>
+#include <limits>
+
+#include "swim/multicast/path_window.h"
+
+namespace gossipod::swim {
+
+class PolicerLimit {
+ public:
+  [[nodiscard]] double bytes_per_second() const { return limit_; }
+
+  void on_sent(std::size_t bytes) { period_.sent += static_cast<double>(bytes); }
+  // A frame had to wait for the rate.
+  void on_limited() { period_.limited = true; }
+  // `is_queued`: a queue explains any loss.
+  void on_feedback(TimePoint now, const PathFeedback& feedback, bool is_queued);
+  // Ends the limit, and forgets the loss so far.
+  void restart(TimePoint now);
+
+ private:
+  static constexpr double unlimited = std::numeric_limits<double>::infinity();
+
+  struct Period {
+    TimePoint began{};
+    double sent = 0;  // bytes
+    double answered = 0;
+    double missing = 0;
+    bool limited = false;
+  };
+
+  [[nodiscard]] bool has_limit() const { return limit_ < unlimited; }
+  [[nodiscard]] double loss_min(TimePoint now) const;
+  void on_lossy_period(TimePoint now, double rate, double loss);
+  void on_clean_period(double rate);
+
+  Period period_;
+  double limit_ = unlimited;
+  double growth_ = 0;        // of the limit, in the last period
+  TimePoint lossy_since_{};  // the first of the periods that led to the limit
+  int lossy_periods_ = 0;    // in a row
+  double previous_loss_ = 0;
+  double tolerated_loss_ = 0;
+  TimePoint tolerant_until_ = TimePoint::min();
+};
+
+}  // namespace gossipod::swim
