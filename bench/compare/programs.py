@@ -105,7 +105,11 @@ class Programs:
     def find_serf(self) -> str:
         if not shutil.which("serf"):
             return "needs Serf"
-        self.versions["Serf"] = about.first_line("serf", "version")
+        # Debian's build of 0.9.4 calls itself 0.8.2-dev.
+        package = about.first_line("dpkg-query", "--show", "--showformat=${Version}", "serf")
+        is_packaged = self.paths["serf"].resolve() == Path("/usr/bin/serf") and version_in(package)
+        self.versions["Serf"] = (f"Debian's {package}" if is_packaged
+                                 else about.first_line("serf", "version"))
         return ""
 
     def write_packet(self) -> str:
