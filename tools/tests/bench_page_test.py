@@ -167,6 +167,18 @@ class Page(unittest.TestCase):
             document.readme("## Performance\n\n## B\n\n| b |\n", self.page(results))
 
 
+class Published(unittest.TestCase):
+    def setUp(self):
+        self.page = (ROOT / "docs" / "performance.md").read_text(encoding="utf-8")
+
+    def test_the_page_is_within_its_word_limit(self):
+        self.assertLessEqual(len(self.page.split()), document.WORDS_MAX)
+
+    def test_the_readme_has_the_headlines_of_the_page(self):
+        readme = (ROOT / "README.md").read_text(encoding="utf-8")
+        self.assertEqual(document.readme(readme, self.page), readme)
+
+
 class Plots(PageCase):
     def files(self):
         done = self.render()
