@@ -37,7 +37,7 @@ gossipod_tool_test(bench_runner tools/tests/bench_runner_test.py Jobs Scheduling
 # This one needs nftables, which only `make check` installs.
 gossipod_tool_test(bench_loss tools/tests/bench_runner_test.py Loss)
 set_tests_properties(bench_loss PROPERTIES LABELS chaos)
-gossipod_tool_test(bench_record tools/tests/bench_page_test.py Records Summary Page)
+gossipod_tool_test(bench_record tools/tests/bench_page_test.py Records Summary Page Published)
 # This one installs matplotlib from PyPI.
 gossipod_tool_test(bench_plots tools/tests/bench_page_test.py Plots)
 set_tests_properties(bench_plots PROPERTIES LABELS nightly TIMEOUT 600)
