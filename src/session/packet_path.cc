@@ -38,7 +38,7 @@ constexpr std::size_t messages_ahead = 16;
 
 constexpr std::size_t nonces_at_once = 48;  // a system call costs more than its bytes
 
-constexpr std::size_t bulk_bytes_min = 128;
+constexpr std::size_t compressed_frame_bytes_min = 128;
 constexpr std::uint8_t bulk_skipped = 7;
 
 }  // namespace
@@ -143,17 +143,18 @@ std::size_t PacketPath::mark_announced(MutableBytes packet, std::size_t size) {
 
 std::size_t PacketPath::compress(MutableBytes packet) {
   if (!compression_ || packet.size() <= incompressible_max) return packet.size();
+  const bool is_multicast = packet[0] == static_cast<std::uint8_t>(wire::Type::nack);
+  // A short multicast frame is mostly its header, which does not compress.
+  if (is_multicast && packet.size() < compressed_frame_bytes_min) return packet.size();
   // The same multicast data goes to every member, so one failure predicts the next few.
-  const bool is_bulk =
-      packet[0] == static_cast<std::uint8_t>(wire::Type::nack) && packet.size() >= bulk_bytes_min;
-  if (is_bulk && bulk_to_skip_ > 0) {
+  if (is_multicast && bulk_to_skip_ > 0) {
     --bulk_to_skip_;
     return packet.size();
   }
   std::vector<std::uint8_t>& packed = scratch_.packed;
   packed.clear();
   if (!wire::lzw_pack(packet, packed, packed_max(packet.size()))) {
-    if (is_bulk) bulk_to_skip_ = bulk_skipped;
+    if (is_multicast) bulk_to_skip_ = bulk_skipped;
     return packet.size();
   }
   wire::Writer writer{packet};

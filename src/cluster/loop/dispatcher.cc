@@ -19,9 +19,10 @@ struct Dispatcher::State {
   bool stopping = false;
 
   void post(std::function<void()> task) {
-    const std::lock_guard lock{mutex};
+    std::unique_lock lock{mutex};
     if (stopping) return;
     tasks.push_back(std::move(task));
+    lock.unlock();  // the thread would otherwise wake up only to wait for it
     changed.notify_one();
   }
 

@@ -8,6 +8,7 @@ namespace gossipod::swim {
 
 Recipients::Recipients(const Context& context, const MemberTable& table, const Reconnect& failed)
     : context_{context}, table_{table} {
+  all_.reserve(failed.all().size() + table.size());
   for (const Reconnect::Lost& lost : failed.all()) add(lost.who, {}).on_gone(lost.since);
 }
 
