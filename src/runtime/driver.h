@@ -24,6 +24,7 @@
 #include <utility>
 
 #include "base/reporter.h"
+#include "runtime/batch_ends.h"
 #include "runtime/turn_buffers.h"
 
 namespace gossipod::runtime {
@@ -172,22 +173,15 @@ class Driver final : public Sink {
       if (!batch.empty()) hand_over(batch);
       batch.clear();
     };
+    BatchEnds ends;
     for (std::size_t index = 0;; index = (index + 1) % TurnBuffers::frames) {
       auto packet = session_->poll_packet(now, buffers_.frame(index));
       if (!packet) return flush();
       packet->to.name = buffers_.keep_name(index, packet->to.name);
-      if (ends_run(batch, *packet)) flush();
+      if (ends.precedes(batch, *packet, session_->may_combine())) flush();
       batch.push_back(*packet);
       if (batch.size() == TurnBuffers::frames) flush();
     }
-  }
-
-  // The link can send many packets for one receiver as a unit, so the next receiver's get a batch
-  // of their own.
-  static bool ends_run(std::span<const TxDatagram> batch, const TxDatagram& next) {
-    constexpr std::size_t run_min = 16;
-    return batch.size() >= run_min && batch.back().to.endpoint != next.to.endpoint &&
-           batch.back().to.endpoint == batch[batch.size() - run_min].to.endpoint;
   }
 
   void hand_over(std::span<const TxDatagram> batch) {

@@ -6,6 +6,7 @@ See scenario.py for the options.
 import base64
 import os
 import sys
+import time
 
 from scenario import case, main
 from support.harness import Missing, until
@@ -16,15 +17,21 @@ BURSTS = 30
 # Per receiver: a window holds up to 12 units. Four windows are lost before the first pause, then
 # one after each pause.
 DROPPED_UNITS_MAX = 12 * 8
+DROP_UNITS = "udp length > 1500 counter drop"
+BACKLOG = 3000
+
+
+def broadcast(sender, count):
+    for _ in range(count):
+        text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
+        sender.write(f"broadcast {text}")
 
 
 def broadcast_through_firewall(scenario):
-    scenario.network.filter("udp length > 1500 counter drop")
+    scenario.network.filter(DROP_UNITS)
     sender, *receivers = scenario.cluster.running()
     for sent in range(BURST, BURST * BURSTS + 1, BURST):
-        for _ in range(BURST):
-            text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
-            sender.write(f"broadcast {text}")
+        broadcast(sender, BURST)
         until(lambda sent=sent: all(len(node.seen("message")) >= sent for node in receivers),
               "every message has arrived", sender)
     scenario.no_deaths()
@@ -43,6 +50,23 @@ def one_receiver(scenario):
 @case(4)
 def three_receivers(scenario):
     return broadcast_through_firewall(scenario)
+
+
+@case(3)
+def repair_by_a_peer(scenario):
+    network = scenario.network
+    sender, peer, behind = scenario.cluster.running()
+    network.filter(f"ip saddr {network.address(0)} ip daddr {network.address(2)} "
+                   "udp length > 300 drop")
+    broadcast(sender, BACKLOG)
+    until(lambda: len(peer.seen("message")) >= BACKLOG, "the peer has every message", peer)
+    scenario.crash(0)
+    network.filter(DROP_UNITS)
+    until(lambda: len(behind.seen("message")) >= BACKLOG, "the backlog has arrived", behind,
+          patience=90)
+    if dropped := sum(network.counters()):
+        raise Missing(f"{dropped} units were dropped")
+    return f"repaired in {time.time() - scenario.crashed_at:.1f} s"
 
 
 if __name__ == "__main__":

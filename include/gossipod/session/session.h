@@ -192,10 +192,13 @@ class Session {
   std::optional<TxDatagram> poll_packet(TimePoint now, MutableBytes frame) {
     const std::optional<swim::Transmit> transmit =
         machine_->poll_transmit(now, core_.packet_room(frame));
+    may_combine_ = transmit && transmit->may_combine;
     if (transmit) return core_.seal_packet(frame, *transmit);
     core_.end_packets();
     return std::nullopt;
   }
+  // Transmit::may_combine of the last packet.
+  [[nodiscard]] bool may_combine() const { return may_combine_; }
   // The machine may learn from its own orders that a stream is over, and then want to send
   // something or tell an event: poll packets again after orders, and events last.
   std::optional<LinkOrder> poll_link(TimePoint now) {
@@ -244,6 +247,7 @@ class Session {
 
   std::unique_ptr<M> machine_;  // stays where it is when the session moves
   SessionCore core_;
+  bool may_combine_ = false;
 };
 
 extern template class GOSSIPOD_EXPORT Session<swim::Node>;

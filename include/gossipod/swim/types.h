@@ -56,6 +56,8 @@ struct Transmit {
   bool wants_crc = false;  // the receiver supports protocol version 5
   // It is one of several packets of equal size for this receiver. Compression would change that.
   bool in_run = false;
+  // The link may pass it to the kernel in one unit with its neighbours. Some paths drop units.
+  bool may_combine = false;
 };
 
 // A command for a stream (TCP connection). The sequence is open (for outgoing streams), any number

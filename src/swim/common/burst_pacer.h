@@ -23,7 +23,6 @@ class BurstPacer {
     return false;
   }
   void on_sent() { ++sent_; }
-  void end_burst() { sent_ = burst_packets; }
   void on_idle() { sent_ = 0; }
   void on_deadline(TimePoint now) {
     if (resume_at_ <= now) resume_at_ = never;

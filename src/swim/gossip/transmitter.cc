@@ -211,6 +211,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
       }
       context_.reporter.count(Counter::user_messages_sent);
       transmit.wants_crc = wants_crc(intention.peer);
+      transmit.may_combine = true;
       break;
   }
   transmit.bytes = packet.finish();

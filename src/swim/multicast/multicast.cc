@@ -117,7 +117,8 @@ std::optional<Transmit> Multicast::poll(TimePoint now, MutableBytes out) {
   return Transmit{.to = {frame->to, polled_ ? polled_->name() : std::string_view{}},
                   .bytes = frame->bytes,
                   .wants_crc = wants_crc(polled_),
-                  .in_run = frame->in_run};
+                  .in_run = frame->in_run,
+                  .may_combine = frame->in_run};
 }
 
 std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes out) {
@@ -130,7 +131,6 @@ std::optional<WrittenFrame> Multicast::poll_outbox(TimePoint now, MutableBytes o
     CongestionControl& congestion = outbox_->congestion();
     if (congestion.allows_from() > now) congestion.on_limited(now);
     const TimePoint allowed = std::max(bandwidth_.allows_from(), congestion.allows_from());
-    if (outbox_->needs_pause(now)) pacer_.end_burst();
     if (!pacer_.allows(now, allowed)) return std::nullopt;
   }
   const bool allows_runs =

@@ -265,12 +265,6 @@ std::optional<WrittenFrame> Outbox::poll_trial(TimePoint now, MutableBytes out) 
   return std::nullopt;
 }
 
-bool Outbox::needs_pause(TimePoint now) {
-  if (ready_.empty() || !streak_.is_almost_unit(now, ready_.front())) return false;
-  const Recipient* const recipient = recipients_.find(ready_.front());
-  return recipient != nullptr && !recipient->allows_units(now);
-}
-
 std::optional<WrittenFrame> Outbox::poll(TimePoint now, MutableBytes out, bool allows_runs) {
   if (auto trial = poll_trial(now, out)) return trial;
   while (Recipient* const recipient = next_recipient(now, allows_runs)) {
@@ -326,6 +320,7 @@ WrittenFrame Outbox::write_frame(TimePoint now, MutableBytes out, Recipient& rec
     queue_if_ready(recipient);
   }
   if (bytes > 0) {
+    if (!run_.has_padded()) streak_ = {};  // only runs become units
     streak_.add(now, recipient.token(), bytes);
     recipient.on_sent(now, datagram_bytes(context_, bytes), streak_.unit_frames());
     congestion_.on_sent(now, datagram_bytes(context_, bytes), recipients_.live());

@@ -42,8 +42,6 @@ class Outbox : private NodeView {
     return run_.is_open() || !ready_.empty() || routes_.has_trials();
   }
   [[nodiscard]] bool is_in_run() const { return run_.is_open(); }
-  // True if the next frame must wait for a later iteration, because its path drops units.
-  [[nodiscard]] bool needs_pause(TimePoint now);
   [[nodiscard]] CongestionControl& congestion() { return congestion_; }
   // `allows_runs`: the bandwidth budget has room for a whole FrameRun.
   [[nodiscard]] std::optional<WrittenFrame> poll(TimePoint now, MutableBytes out, bool allows_runs);

@@ -20,7 +20,6 @@ class FrameStreak {
  public:
   void add(TimePoint now, std::uint32_t token, std::size_t bytes) {
     const bool continues = at_ == now && token_ == token;
-    frames_ = continues ? frames_ + 1 : 1;
     // Only the last frame of a unit may be shorter.
     unit_frames_ = continues && bytes <= unit_bytes_ ? unit_frames_ + 1 : 1;
     unit_bytes_ = unit_frames_ == 1 || bytes == unit_bytes_ ? bytes : 0;
@@ -28,16 +27,11 @@ class FrameStreak {
     token_ = token;
   }
   [[nodiscard]] std::uint32_t unit_frames() const { return unit_frames_; }
-  // True if one more frame for this member could make a unit.
-  [[nodiscard]] bool is_almost_unit(TimePoint now, std::uint32_t token) const {
-    return at_ == now && token_ == token && frames_ + 1 >= unit_datagrams_min;
-  }
 
  private:
   TimePoint at_ = TimePoint::min();
   std::size_t unit_bytes_ = 0;
   std::uint32_t token_ = 0;
-  std::uint32_t frames_ = 0;
   std::uint32_t unit_frames_ = 0;
 };
 

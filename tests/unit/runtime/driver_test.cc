@@ -24,6 +24,7 @@ struct LoggingSession {
   TimePoint deadline = never;
   int packets_left = 0;
   int packets_after_orders = 0;
+  int single_packets = 0;  // the last ones, which must not be combined
   std::deque<LinkOrder> orders;
   std::string name = "peer";
 
@@ -52,6 +53,7 @@ struct LoggingSession {
     frame[0] = static_cast<std::uint8_t>(packets_left);
     return TxDatagram{{{}, name}, frame.first(10)};
   }
+  [[nodiscard]] bool may_combine() const { return packets_left >= single_packets; }
   std::optional<LinkOrder> poll_link(TimePoint) {
     if (orders.empty()) return std::nullopt;
     const LinkOrder order = orders.front();
@@ -162,6 +164,13 @@ TEST_F(DriverTest, LargeTurnsGoOutInSeveralBatches) {
   EXPECT_EQ(counters[Counter::packets_not_sent], 0u);
   session.packets_left = 32;
   EXPECT_EQ(turn(now), (Log{"send 32", "publish"}));
+}
+
+TEST_F(DriverTest, OnlyPacketsThatAllowItCanFormAUnit) {
+  driver.join(session, link, packet_bytes);
+  session.packets_left = 17;
+  session.single_packets = 7;
+  EXPECT_EQ(turn(now), (Log{"send 10", "send 3", "send 3", "send 1", "publish"}));
 }
 
 TEST_F(DriverTest, WhatTheLinkDoesNotTakeIsCounted) {

@@ -16,10 +16,7 @@ TEST(FrameStreak, AUnitHasOneReceiverOneTimeAndOneSizeExceptAtItsEnd) {
   };
   EXPECT_EQ(add(0s, 1, 100), 1U);
   EXPECT_EQ(add(0s, 1, 100), 2U);
-  EXPECT_FALSE(streak.is_almost_unit({}, 1));
   EXPECT_EQ(add(0s, 1, 90), 3U);
-  EXPECT_TRUE(streak.is_almost_unit({}, 1));
-  EXPECT_FALSE(streak.is_almost_unit({}, 2));
   EXPECT_EQ(add(0s, 1, 90), 1U);
   EXPECT_EQ(add(0s, 1, 100), 1U);
   EXPECT_EQ(add(0s, 2, 100), 1U);
