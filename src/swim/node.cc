@@ -270,7 +270,8 @@ struct Node::Parts {
   UptimeQueries uptime_queries{context, observed, table, probes};
   Responder responder{{view, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
   AnnouncedNames announced;
-  UserMessages user_messages{{view, transmitter, reliable, dissemination.names(), announced}};
+  UserMessages user_messages{
+      {view, transmitter, reliable, dissemination.names(), announced, probes}};
   Broadcasts broadcasts{{view, dissemination, comparison, broadcast_log, recent_broadcasts,
                          reconnect, probes, announced}};
   std::unique_ptr<Replicator> state;     // null without Config::state

@@ -19,19 +19,19 @@ BURSTS = 30
 DROPPED_UNITS_MAX = 12 * 8
 DROP_UNITS = "udp length > 1500 counter drop"
 BACKLOG = 3000
+SEND_BURST = 60  # a socket buffer holds that many
 
 
-def broadcast(sender, count):
-    for _ in range(count):
-        text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
-        sender.write(f"broadcast {text}")
+def write(sender, command, count):
+    texts = (base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode() for _ in range(count))
+    sender.write("\n".join(f"{command} {text}" for text in texts))
 
 
 def broadcast_through_firewall(scenario):
     scenario.network.filter(DROP_UNITS)
     sender, *receivers = scenario.cluster.running()
     for sent in range(BURST, BURST * BURSTS + 1, BURST):
-        broadcast(sender, BURST)
+        write(sender, "broadcast", BURST)
         until(lambda sent=sent: all(len(node.seen("message")) >= sent for node in receivers),
               "every message has arrived", sender)
     scenario.no_deaths()
@@ -52,13 +52,24 @@ def three_receivers(scenario):
     return broadcast_through_firewall(scenario)
 
 
+@case(2)
+def bursts_of_send(scenario):
+    scenario.network.filter(DROP_UNITS)
+    sender, receiver = scenario.cluster.running()
+    for sent in range(SEND_BURST, SEND_BURST * BURSTS + 1, SEND_BURST):
+        write(sender, f"send {receiver.name}", SEND_BURST)
+        until(lambda sent=sent: len(receiver.seen("message")) >= sent,
+              "every datagram has arrived", sender, pause=0.001)
+    return f"{sum(scenario.network.counters())} trials were dropped"
+
+
 @case(3)
 def repair_by_a_peer(scenario):
     network = scenario.network
     sender, peer, behind = scenario.cluster.running()
     network.filter(f"ip saddr {network.address(0)} ip daddr {network.address(2)} "
                    "udp length > 300 drop")
-    broadcast(sender, BACKLOG)
+    write(sender, "broadcast", BACKLOG)
     until(lambda: len(peer.seen("message")) >= BACKLOG, "the peer has every message", peer)
     scenario.crash(0)
     network.filter(DROP_UNITS)

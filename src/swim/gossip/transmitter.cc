@@ -2,6 +2,8 @@
 
 #include <gossipod/limits.h>
 
+#include <algorithm>
+
 #include "swim/common/state_digest.h"
 #include "swim/common/trace.h"
 
@@ -122,6 +124,7 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
     piggyback_.on_answer(now, packet, to, intention.digest, intention.missed);
   };
   if (intention.peer) transmit.to.name = intention.peer->name();
+  transmit.may_combine = intention.may_combine;
 
   switch (intention.kind) {
     case Intention::Kind::ping:
@@ -144,8 +147,9 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
                           .from = local_identity()->name()},
             to);
         transmit.wants_crc = wants_crc(intention.peer);
-      } else if (!intention.leave_by && intention.uptime != support_query) {
-        // Those two must also pass a path that drops large datagrams.
+      } else if (!intention.leave_by && intention.uptime != support_query &&
+                 !intention.may_combine) {
+        // Those must stay short: for a path that drops large datagrams, or to end a unit.
         piggyback_.on_ping(now, packet, to);
       }
       break;
@@ -211,11 +215,24 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
       }
       context_.reporter.count(Counter::user_messages_sent);
       transmit.wants_crc = wants_crc(intention.peer);
-      transmit.may_combine = true;
       break;
+    case Intention::Kind::padding:
+      transmit.bytes = write_padding(out);
+      transmit.in_run = true;
+      return transmit;
   }
   transmit.bytes = packet.finish();
   return transmit;
+}
+
+// A compound without parts, as long as the datagrams that every path carries.
+std::size_t Transmitter::write_padding(MutableBytes out) const {
+  const std::size_t unused = context_.config.packet_bytes - limits::packet_bytes_min;
+  if (out.size() < unused + 2) return 0;
+  const MutableBytes padding = out.first(out.size() - unused);
+  std::ranges::fill(padding, 0);
+  padding[0] = static_cast<std::uint8_t>(wire::Type::compound);
+  return padding.size();
 }
 
 std::optional<Transmit> Transmitter::write_gossip(TimePoint now, MutableBytes out) {

@@ -33,6 +33,7 @@ struct Intention {
     nack,
     difference,  // to `peer`, whose answer showed that it believes otherwise
     user,
+    padding,  // a datagram that every receiver ignores
   };
   Kind kind = Kind::ping;
   Endpoint to;
@@ -46,6 +47,7 @@ struct Intention {
   bool refusal = false;          // indirect ping: and is to ask by stream as well
   bool relayed = false;          // ping: for somebody else; a suspect is told so all the same
   bool with_address = false;     // ping: it always includes this node's address
+  bool may_combine = false;      // see Transmit; a ping then carries no gossip
   std::uint8_t uptime = 0;       // as in the ping; in an ack, as in the ping that it answers
   std::uint8_t refused = 0;      // nack: see wire::Nack
   std::uint8_t state_match = 0;  // ack: see wire::Ack
@@ -88,6 +90,7 @@ class Transmitter : private TransmitterParts {
   [[nodiscard]] std::optional<Incarnation> accused_at(const Intention& intention) const;
   std::optional<Transmit> write_next(TimePoint now, MutableBytes out);
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
+  [[nodiscard]] std::size_t write_padding(MutableBytes out) const;
   std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
   Transmit finish_for(MemberIndex member, wire::PacketBuilder& packet);
   // With what we believe and have heard, if that fits.

@@ -130,6 +130,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .sequence = probe.sequence,
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
+                           .may_combine = probe.plan.ends_unit,
                            .uptime = probe.plan.session != 0 ? support_query : uptime,
                            .leave_by = probe.plan.leave_by,
                            .session = probe.plan.session});

@@ -54,6 +54,7 @@ struct ProbePlan {
   std::uint64_t session = 0;     // wire::Ping::session; unless 0, it asks for Probe::support
   IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
   IdentityRef leave_by{};        // the ping carries this node's leave, in that member's name
+  bool ends_unit = false;        // see UnitTrials
 };
 
 struct Probe {

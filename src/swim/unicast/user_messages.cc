@@ -89,10 +89,13 @@ void UserMessages::send(TimePoint now, OperationId operation, const Peer& to, By
   if (payload.size() > max_bytes()) {
     return context_.done(operation, message_too_large(payload.size(), max_bytes()));
   }
+  const bool may_combine = units_.allows_units(now, to.endpoint);
   transmitter_.queue(now, {.kind = Intention::Kind::user,
                            .to = to.endpoint,
                            .peer = known(to),
+                           .may_combine = may_combine,
                            .payload = {payload.begin(), payload.end()}});
+  if (!may_combine) units_.on_single(now, to.endpoint);
   context_.done(operation);
 }
 

@@ -13,6 +13,7 @@
 #include "swim/gossip/transmitter.h"
 #include "swim/members/node_view.h"
 #include "swim/unicast/reliable_queue.h"
+#include "swim/unicast/unit_trials.h"
 
 namespace gossipod::swim {
 
@@ -21,6 +22,7 @@ struct UserMessagesParts : NodeView {
   ReliableQueue& reliable_;
   OutgoingNames& names_;
   AnnouncedNames& announced_;
+  Probes& probes_;
 };
 
 class UserMessages : private UserMessagesParts {
@@ -49,6 +51,7 @@ class UserMessages : private UserMessagesParts {
   [[nodiscard]] IdentityRef known(const Peer& peer) const;
 
   std::vector<Held> held_;
+  UnitTrials units_{table_, transmitter_, probes_};
 };
 
 }  // namespace gossipod::swim

@@ -29,5 +29,5 @@ gossipod_test(unit_swim
           sync/catch_up_test.cc sync/forgotten_members_test.cc sync/incremental_sync_test.cc
           sync/joins_test.cc sync/opinions_test.cc sync/push_pull_log_test.cc
           sync/push_pull_test.cc sync/seeds_test.cc
-          unicast/exchanges_test.cc unicast/reliable_queue_test.cc)
+          unicast/exchanges_test.cc unicast/reliable_queue_test.cc unicast/unit_trials_test.cc)
 gossipod_test(unit_swim_state USES swim SOURCES state/state_node_test.cc LABELS unit)
