@@ -1,4 +1,4 @@
-"""A member behind a link of 2 Mbit/s broadcasts faster than that link can carry.
+"""Members broadcast faster than a slow link can carry.
 
 See scenario.py for the options.
 """
@@ -30,16 +30,29 @@ class Link:
     settling_seconds = 0
 
     def __init__(self, network, latency):
-        self.inside = network.inside(0)
-        run(*self.inside, "tc", "qdisc", "add", "dev", "eth0", "root", "tbf",
-            "rate", "2mbit", "burst", "4kb", "latency", latency)
+        self._limit(network.inside(0), "eth0", "burst", "4kb", "latency", latency)
+
+    def _limit(self, inside, device, *queue):
+        self.inside, self.device = inside, device
+        run(*inside, "tc", "qdisc", "add", "dev", device, "root", "tbf",
+            "rate", f"{self.bytes_per_second}bps", *queue)
 
     def counters(self):
         """The packets that were sent into the link, and those that it dropped."""
-        text = subprocess.run([*self.inside, "tc", "-s", "-j", "qdisc", "show", "dev", "eth0"],
+        text = subprocess.run([*self.inside, "tc", "-s", "-j", "qdisc", "show", "dev", self.device],
                               stdout=subprocess.PIPE, text=True, check=True).stdout
         counters = json.loads(text)[0]
         return counters["packets"] + counters["drops"], counters["drops"]
+
+
+class Downlink(Link):
+    """A token bucket in the router, in front of the second host. Three frames fill its queue."""
+
+    bytes_per_second = 125_000
+
+    def __init__(self, network):
+        self._limit(("ip", "netns", "exec", network.router), network.plug(1),
+                    "burst", "1600", "latency", "20ms")
 
 
 class Policer:
@@ -88,6 +101,16 @@ def deliveries(receivers):
     return sum(len(node.seen("message")) for node in receivers)
 
 
+def broadcast(sender):
+    sender.write("broadcast " + base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode())
+
+
+def no_suspicions(scenario):
+    for node in scenario.cluster.running():
+        if suspicions := node.seen("suspect", since=scenario.marks[node]):
+            raise Missing(f"{node.name} reported {suspicions}")
+
+
 def overload(scenario, link, algorithm=None):
     """Returns the broadcasts' share of the link, the loss in its queue, and the share of TCP."""
     sender, *receivers = scenario.cluster.running()
@@ -99,8 +122,7 @@ def overload(scenario, link, algorithm=None):
             if not before and elapsed >= link.settling_seconds:
                 before = link.counters()
             while sent < elapsed * per_second:
-                text = base64.b64encode(os.urandom(MESSAGE_BYTES * 3 // 4)).decode()
-                sender.write(f"broadcast {text}")
+                broadcast(sender)
                 sent += 1
             time.sleep(0.01)  # paces the load
         capacity = link.bytes_per_second * elapsed
@@ -109,9 +131,7 @@ def overload(scenario, link, algorithm=None):
         packets, dropped = (new - old for new, old in zip(link.counters(), before, strict=True))
     until(lambda: deliveries(receivers) >= sent * len(receivers), "every message has arrived",
           sender, patience=90)
-    for node in scenario.cluster.running():
-        if suspicions := node.seen("suspect", since=scenario.marks[node]):
-            raise Missing(f"{node.name} reported {suspicions}")
+    no_suspicions(scenario)
     if deliveries(receivers) != sent * len(receivers):
         raise Missing("a message arrived twice")
     return use, dropped / packets, tcp_use
@@ -167,6 +187,27 @@ def beside_reno_short_queue(scenario):
 @case(10)
 def beside_reno_long_queue(scenario):
     return beside_tcp(scenario, "200ms", "reno")
+
+
+@case(5)
+def three_senders_to_a_slow_receiver(scenario):
+    _, slow, *senders = scenario.cluster.running()
+    link = Downlink(scenario.network)
+    per_second = 1.5 * link.bytes_per_second / MESSAGE_BYTES
+    start, sent = time.monotonic(), 0
+    while (elapsed := time.monotonic() - start) < SECONDS:
+        while sent < elapsed * per_second:
+            broadcast(senders[sent % len(senders)])
+            sent += 1
+        time.sleep(0.01)  # paces the load
+    use = deliveries([slow]) * MESSAGE_BYTES / (link.bytes_per_second * elapsed)
+    packets, dropped = link.counters()
+    until(lambda: deliveries([slow]) >= sent, "every message has arrived", slow, patience=90)
+    no_suspicions(scenario)
+    report = f"payload {use:.0%} of the link, loss {dropped / packets:.1%}"
+    if use < 0.7 or dropped / packets >= 0.2:
+        raise Missing(report)
+    return report
 
 
 if __name__ == "__main__":

@@ -184,7 +184,7 @@ TEST_F(Congestion, ASlowReceiverIsNotFloodedAndDoesNotDelayTheOthers) {
 
 TEST_F(Congestion, SeveralSendersShareTheShortQueueOfASlowReceiver) {
   // The queue holds four frames, so five senders overflow it with one frame each.
-  for (const auto& [senders_count, loss_max] : {std::pair{2, 0.15}, {3, 0.2}, {5, 0.4}}) {
+  for (const auto& [senders_count, loss_max] : {std::pair{2, 0.08}, {3, 0.13}, {5, 0.25}}) {
     const Path path{1000, 40, 0, senders_count + 1};
     start_on(path);
     const auto slow = static_cast<std::size_t>(senders_count);

@@ -30,7 +30,13 @@ struct PathFeedback {
 class PathWindow {
  public:
   [[nodiscard]] std::uint32_t frames() const {
-    return std::min(static_cast<std::uint32_t>(frames_), drain_frames_);
+    return std::clamp(static_cast<std::uint32_t>(frames_), 1U, drain_frames_);
+  }
+  // A few senders with one frame each can keep a short queue so full that probes are dropped. Below
+  // two frames, the window therefore shrinks by a pause between an ack and the next frame.
+  [[nodiscard]] Duration pause(Duration round_trip) const {
+    if (frames_ >= 2) return {};
+    return std::chrono::duration_cast<Duration>(round_trip * (2 / frames_ - 1));
   }
 
   void on_sent(TimePoint now, std::size_t bytes) {
@@ -81,7 +87,7 @@ class PathWindow {
       reduced_at_ = now;
     } else if (feedback.lost_bytes == 0 || !is_queued) {
       // Per round trip: a quarter of a frame, or of the window if nothing is queued.
-      const float growth = is_queued ? 0.25F / frames_ : 0.25F;
+      const float growth = is_queued ? std::min(0.25F / frames_, growth_max) : 0.25F;
       frames_ = std::min(frames_ + growth * static_cast<float>(ack.answered), frames_max);
     }
     return feedback;
@@ -131,7 +137,8 @@ class PathWindow {
   }
 
   static constexpr float queued_losses_min = 0.15F;
-  static constexpr float frames_min = 1.75F;      // one frame, for one round trip
+  static constexpr float growth_max = 1.0F / 16;  // per frame, while a queue exists
+  static constexpr float frames_min = 1.0F / 8;
   static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
 
   BaseRoundTrip base_;

@@ -19,6 +19,7 @@ constexpr Duration poll_delay = 250ms;       // from the last request to a frame
 constexpr std::uint32_t ack_frames_min = 6;
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
+constexpr Duration pause_max = 500ms;
 // The longest timeouts. They bound how late a member's return is noticed.
 constexpr Duration live_backoff_max = 500ms;
 constexpr Duration dead_backoff_max = 1s;
@@ -143,7 +144,11 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
   } else {
     schedule_poll(now, window);
   }
-  return path_.on_ack(now, answer);
+  const auto feedback = path_.on_ack(now, answer);
+  if (const Duration pause = path_.pause(round_trip_); pause > Duration{0}) {
+    paused_until_ = std::min(paused_until_, now + std::min(pause, pause_max));
+  }
+  return feedback;
 }
 
 void Recipient::advance(MessageIndex next) {
@@ -176,6 +181,7 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   served_ = served_ && (live_ || now - gone_since_ < dead_service);
   if (ends_with_silence_ && (is_silent() || acked_ == window.end())) served_ = false;
   if (!served_) repairs_ = {};
+  if (paused_until_ <= now) paused_until_ = never;
   if (poll_due_ || !served_) {
     timer_ = never;  // the request will set it
     return false;
@@ -220,7 +226,9 @@ void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
 
 // --- Output
 
-bool Recipient::is_window_open() const { return serial_ - answered_ < window_frames(); }
+bool Recipient::is_window_open() const {
+  return serial_ - answered_ < window_frames() && paused_until_ == never;
+}
 
 MessageIndex Recipient::send_from(const SendWindow& window) const {
   return std::max(needs_from(), window.begin());
@@ -233,6 +241,7 @@ MessageIndex Recipient::send_limit(const SendWindow& window, MessageIndex releas
 bool Recipient::has_frame(const SendWindow& window, MessageIndex released) const {
   if (!served_) return false;
   if (poll_due_ || stable_due_) return true;
+  if (paused_until_ != never) return false;
   const bool unsent = fresh_.index < send_limit(window, released);
   if (is_window_open()) return unsent || !repairs_.empty();
   return !awaits_ack_ && (unsent || !repairs_.empty());  // only an ack can open it

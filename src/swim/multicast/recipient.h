@@ -54,7 +54,7 @@ class Recipient {
   void advance(MessageIndex next);
   // Returns true if an ack has just become overdue.
   bool on_deadline(TimePoint now, const SendWindow& window);
-  [[nodiscard]] TimePoint next_deadline() const { return timer_; }
+  [[nodiscard]] TimePoint next_deadline() const { return std::min(timer_, paused_until_); }
 
   // --- Output. Messages before `released` may be sent, and `stable` is as in wire::DataFrame.
   [[nodiscard]] bool has_frame(const SendWindow& window, MessageIndex released) const;
@@ -187,6 +187,7 @@ class Recipient {
   TimePoint gone_since_{};
   TimePoint repair_from_{};  // no retransmissions before this time
   TimePoint timer_ = never;
+  TimePoint paused_until_ = never;  // see PathWindow::pause(); never: not paused
   Duration initial_timeout_;
   Duration round_trip_{-1};  // smoothed; negative until measured
   std::uint32_t timeouts_ = 0;
