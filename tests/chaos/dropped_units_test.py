@@ -52,15 +52,24 @@ def three_receivers(scenario):
     return broadcast_through_firewall(scenario)
 
 
-@case(2)
-def bursts_of_send(scenario):
-    scenario.network.filter(DROP_UNITS)
+def send_through_firewall(scenario, rule):
+    scenario.network.filter(rule)
     sender, receiver = scenario.cluster.running()
     for sent in range(SEND_BURST, SEND_BURST * BURSTS + 1, SEND_BURST):
         write(sender, f"send {receiver.name}", SEND_BURST)
         until(lambda sent=sent: len(receiver.seen("message")) >= sent,
               "every datagram has arrived", sender, pause=0.001)
     return f"{sum(scenario.network.counters())} trials were dropped"
+
+
+@case(2)
+def bursts_of_send(scenario):
+    return send_through_firewall(scenario, DROP_UNITS)
+
+
+@case(2)
+def bursts_of_send_past_a_size_limit(scenario):
+    return send_through_firewall(scenario, "udp length > 9000 counter drop")
 
 
 @case(3)

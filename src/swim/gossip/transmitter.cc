@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "base/datagram_unit.h"
 #include "swim/common/state_digest.h"
 #include "swim/common/trace.h"
 
@@ -222,7 +223,18 @@ Transmit Transmitter::write(TimePoint now, const Intention& intention, MutableBy
       return transmit;
   }
   transmit.bytes = packet.finish();
+  if (transmit.may_combine && intention.kind == Intention::Kind::user) {
+    transmit.may_combine = fits_unit(transmit.bytes + context_.config.packet_bytes - out.size());
+  }
   return transmit;
+}
+
+// A path may drop only large units. A datagram that does not fit goes alone, and so ends the unit.
+bool Transmitter::fits_unit(std::size_t datagram_bytes) {
+  unit_bytes_ += datagram_bytes;
+  if (unit_bytes_ <= unit_trial_datagrams * limits::packet_bytes_min) return true;
+  unit_bytes_ = 0;
+  return false;
 }
 
 // A compound without parts, as long as the datagrams that every path carries.

@@ -90,6 +90,7 @@ class Transmitter : private TransmitterParts {
   [[nodiscard]] std::optional<Incarnation> accused_at(const Intention& intention) const;
   std::optional<Transmit> write_next(TimePoint now, MutableBytes out);
   Transmit write(TimePoint now, const Intention& intention, MutableBytes out);
+  bool fits_unit(std::size_t datagram_bytes);
   [[nodiscard]] std::size_t write_padding(MutableBytes out) const;
   std::optional<Transmit> write_gossip(TimePoint now, MutableBytes out);
   Transmit finish_for(MemberIndex member, wire::PacketBuilder& packet);
@@ -103,6 +104,7 @@ class Transmitter : private TransmitterParts {
   Fifo<Intention> intentions_;
   std::optional<Intention> polled_;  // keeps alive what the last Transmit borrows
   std::size_t user_bytes_ = 0;
+  std::size_t unit_bytes_ = 0;  // see fits_unit()
   std::uint32_t next_sequence_ = 0;
 };
 

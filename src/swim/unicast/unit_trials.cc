@@ -26,7 +26,7 @@ void UnitTrials::on_single(TimePoint now, const Endpoint& to) {
   burst_datagrams_ = burst_at_ == now && burst_to_ == to ? burst_datagrams_ + 1 : 1;
   burst_at_ = now;
   burst_to_ = to;
-  if (burst_datagrams_ == unit_datagrams_min) start(now, to);
+  if (burst_datagrams_ == unit_trial_datagrams) start(now, to);
 }
 
 // The trial follows a single datagram for the same member, so it begins a batch and is not split.
@@ -37,7 +37,7 @@ void UnitTrials::start(TimePoint now, const Endpoint& to) {
   if (!member || is_gone(table_[*member].state)) return;
   const IdentityRef& who = table_[*member].identity;
   paths_.push_back({to, now + trial_time});
-  for (std::uint32_t i = 1; i < unit_datagrams_min; ++i) {
+  for (std::uint32_t i = 0; i < unit_trial_datagrams; ++i) {
     transmitter_.queue(
         now, {.kind = Intention::Kind::padding, .to = to, .peer = who, .may_combine = true});
   }
