@@ -36,6 +36,7 @@ struct Arrival {
   Endpoint from;
   TimePoint at;  // by the kernel, if it tells, for round trips; never after the turn's now
   bool piggyback = false;  // of a message, said by the session: it is not its packet's first
+  Duration after_now{};    // if it arrived during the turn: by how much `at` is too early
 };
 struct RxDatagram {
   Arrival arrival;

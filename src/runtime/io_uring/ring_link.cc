@@ -126,8 +126,7 @@ bool RingLink::take_datagrams(TimePoint now) {
     std::size_t datagrams = 0;
     for (; count < batch_max && waiting_.size > 0 && datagrams < quota(); ++count) {
       const ReceivedDatagrams::Item& item = received.front(waiting_);
-      batch[count] = {
-          {item.from, clock.arrival(item.stamp, now), false}, item.bytes, item.truncated};
+      batch[count] = {clock.arrival_from(item.from, item.stamp, now), item.bytes, item.truncated};
       segment_bytes[count] = item.segment_bytes;
       datagrams += SegmentSplitter::count(item.bytes.size(), item.segment_bytes);
       buffers[count] = received.pop(waiting_);

@@ -28,4 +28,11 @@ TimePoint ArrivalClock::arrival(const std::optional<timespec>& stamp, TimePoint 
   return std::min(turn, read_at_ - clamped_age(difference(*wall_, *stamp), read_at_ - earliest_));
 }
 
+Arrival ArrivalClock::arrival_from(const Endpoint& from, const std::optional<timespec>& stamp,
+                                   TimePoint turn) const {
+  const TimePoint actual = arrival(stamp, std::max(turn, read_at_));
+  const TimePoint at = std::min(actual, turn);
+  return {.from = from, .at = at, .after_now = actual - at};
+}
+
 }  // namespace gossipod::runtime

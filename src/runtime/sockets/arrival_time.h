@@ -2,6 +2,7 @@
 // a message includes it.
 #pragma once
 
+#include <gossipod/link.h>
 #include <gossipod/time.h>
 
 #include <chrono>
@@ -46,6 +47,10 @@ class ArrivalClock {
   // Call with the current time of both clocks, after receiving and before arrival().
   void read(const timespec& wall, TimePoint now, TimePoint last_turn);
   [[nodiscard]] TimePoint arrival(const std::optional<timespec>& stamp, TimePoint turn) const;
+  // The time stands still during a turn, even if the process is paused. Without Arrival::after_now,
+  // a message that arrives meanwhile would seem older than it is.
+  [[nodiscard]] Arrival arrival_from(const Endpoint& from, const std::optional<timespec>& stamp,
+                                     TimePoint turn) const;
 
  private:
   TimePoint earliest_;  // the last turn before the last step

@@ -49,7 +49,7 @@ std::span<RxDatagram> SocketLink::receive_batch(Datagrams& datagrams, TimePoint 
   if (batch.empty()) return batch;
   const ArrivalClock& clock = read_arrival_clock();
   for (std::size_t i = 0; i < batch.size(); ++i) {
-    batch[i].arrival.at = clock.arrival(datagrams.stamp(i), now);
+    batch[i].arrival = clock.arrival_from(batch[i].arrival.from, datagrams.stamp(i), now);
   }
   return batch;
 }

@@ -63,7 +63,7 @@ void Context::deliver(TimePoint now, const UserMessage& message) {
   event.sender_name.append(name);
   event.reliable = message.reliable;
   event.multicast_at = message.multicast_at;
-  event.arrived = std::min(message.arrived.value_or(now), now);
+  event.arrived = message.arrived.value_or(now);
 }
 
 void Context::report_missed(TimePoint now, const Endpoint& origin, std::uint64_t count,

@@ -30,6 +30,11 @@ namespace gossipod::swim {
   return config;
 }
 
+// When a datagram arrived, which the ages in it refer to. That may be after `now`.
+[[nodiscard]] inline TimePoint actual_time(const Arrival& arrival, TimePoint now) {
+  return std::min(arrival.at, now) + arrival.after_now;
+}
+
 struct Context {
   Context(const Config& configuration, const NodeContext& given)
       : config{for_level(without_keys(configuration))},

@@ -158,7 +158,7 @@ void Broadcasts::on_marker(TimePoint now, const Arrival& arrival,
              arrival.at,
              marker.number,
              static_cast<std::uint32_t>(marker.short_id),
-             {wire::decode_age(std::min(arrival.at, now), marker.age),
+             {wire::decode_age(actual_time(arrival, now), marker.age),
               {},
               std::string{marker.origin_name}}};
   if (wire::decode_message_id(marker.message_id)) {

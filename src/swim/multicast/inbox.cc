@@ -172,7 +172,10 @@ void Inbox::watch() {
   }
 }
 
-void Inbox::on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame) {
+void Inbox::on_data(TimePoint now, const Arrival& arrival, wire::DataFrame frame) {
+  if (frame.lost_age_ms != UINT32_MAX) {  // from here on, it refers to `now`
+    frame.lost_age_ms -= std::min(frame.lost_age_ms, to_wire_milliseconds(arrival.after_now));
+  }
   if (context_.config.answer_members_only && !table_.find(arrival.from)) {
     return context_.drop(now, Counter::drop_stranger, arrival.from);
   }
@@ -232,13 +235,13 @@ Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& o
     if (!is_reliable(piece, frame, origin)) continue;
     if (piece.is_last()) result.end = std::max(result.end, piece.index + 1);
     const MessageIndex end = origin.messages.end();
-    const Outcome outcome = add(now, std::min(arrival.at, now), origin, piece, frame.from_peer);
+    const Outcome outcome = add(now, actual_time(arrival, now), origin, piece, frame.from_peer);
     if (outcome == Outcome::complete || outcome == Outcome::incomplete) result.progressed = true;
     if (outcome != Outcome::complete && origin.messages.end() > end) result.new_gap = true;
   }
   if (!frame.pieces.empty() && !is_of_older_release(frame)) {
     const auto number = frame.from_peer ? frame.time_ms : static_cast<std::uint16_t>(frame.serial);
-    origin.reordering.on_frame(arrival.at, number);
+    origin.reordering.on_frame(actual_time(arrival, now), number);
   }
   return result;
 }
@@ -330,7 +333,8 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
   // The sender cannot fill gaps before its floor. A peer may have shown messages that the origin
   // has not sent here yet, or that are on their way.
   const MessageIndex sent = frame.from_peer ? origin.messages.end() : origin.frames_end;
-  origin.messages.describe(ack, frame.floor, sent, origin.reordering.start(arrival.at));
+  origin.messages.describe(ack, frame.floor, sent,
+                           origin.reordering.start(actual_time(arrival, now)));
   const std::size_t fit_any_path = context_.config.packet_bytes - limits::packet_bytes_min;
   acks_.queue_for(now, frames_)
       .add(

@@ -31,7 +31,7 @@ class Inbox : private NodeView {
         MulticastReceiver& receiver)
       : NodeView{context, table}, receiver_{receiver}, frames_{frames}, acks_{acks} {}
 
-  void on_data(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame);
+  void on_data(TimePoint now, const Arrival& arrival, wire::DataFrame frame);
   // An ack for a frame that this node sent as a peer.
   void on_peer_ack(TimePoint now, const Endpoint& from, const wire::AckFrame& ack);
   // Takes a gossiped copy like a message from a peer.

@@ -38,7 +38,7 @@ void UserMessages::on_datagram(TimePoint now, const Arrival& arrival, const wire
   }
   context_.deliver(now, {.from = arrival.from,
                          .payload = message.payload,
-                         .arrived = arrival.at,
+                         .arrived = actual_time(arrival, now),
                          .sender_name = name});
 }
 

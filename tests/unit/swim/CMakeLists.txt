@@ -20,7 +20,7 @@ gossipod_test(unit_swim
           members/ring_test.cc members/source_aliases_test.cc
           multicast/borrowed_address_test.cc multicast/broadcast_test.cc
           multicast/frame_size_test.cc multicast/gossip_sink_test.cc multicast/origin_name_test.cc
-          multicast/congestion_control_test.cc
+          multicast/congestion_control_test.cc multicast/message_age_test.cc
           multicast/lost_frames_test.cc multicast/received_session_test.cc
           multicast/reorder_window_test.cc
           multicast/repair_plan_test.cc multicast/send_window_test.cc

@@ -50,5 +50,17 @@ TEST(ArrivalClock, BelievesTimestampsUntilTheWallClockIsStepped) {
   EXPECT_EQ(clock.arrival(timespec{9'010, 0}, at(50s)), at(50s));
 }
 
+TEST(ArrivalClock, ReportsADatagramThatArrivedDuringAPauseInTheTurn) {
+  const TimePoint turn{10s};
+  ArrivalClock clock{TimePoint{}};
+  clock.read({1'014, 0}, turn + 4s, turn - 1s);
+  const Arrival late = clock.arrival_from({}, timespec{1'013, 0}, turn);
+  EXPECT_EQ(late.at, turn);
+  EXPECT_EQ(late.after_now, 3s);
+  const Arrival early = clock.arrival_from({}, timespec{1'008, 0}, turn);
+  EXPECT_EQ(early.at, turn - 2s);
+  EXPECT_EQ(early.after_now, 0s);
+}
+
 }  // namespace
 }  // namespace gossipod::runtime
