@@ -137,6 +137,34 @@ TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthers) {
   }
 }
 
+TEST_F(Congestion, APolicerInFrontOfOneReceiverIsNotFlooded) {
+  for (const int senders_count : {1, 3}) {
+    const Path path{400, 0, 0, senders_count + 1};
+    start_on(path);
+    const auto slow = static_cast<std::size_t>(senders_count);
+    world->loop().set_bottlenecks(world->address_of(slow), {},
+                                  {.bytes_per_second = 50'000, .burst_bytes = 50'000});
+    for (std::size_t i = 0; i < 12'000; ++i, world->run_for(5ms)) {
+      ASSERT_TRUE(send(i % slow, message_bytes));
+    }
+    EXPECT_GE(use_by(slow, path, 60s), 0.7) << senders_count;
+    EXPECT_LT(loss_at(slow), 0.35) << senders_count;  // includes the searches for the rate
+    EXPECT_EQ(world->count(swim::Event::Kind::suspect), 0U);
+  }
+}
+
+TEST_F(Congestion, APolicerIsRememberedBetweenBursts) {
+  const Path path{800, 0, 0, 1};
+  start_on(path);
+  world->loop().set_bottlenecks(world->address_of(0),
+                                {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+  for (int burst = 0; burst < 6; ++burst, world->run_for(8s)) {
+    for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, message_bytes));
+  }
+  EXPECT_LT(loss_at(1), 0.25);
+  expect_all_delivered(1s);
+}
+
 TEST_F(Congestion, TheRateRecoversOnceAPolicerIsGone) {
   const Path path{256, 0, 2, 3};
   start_on(path);
@@ -180,6 +208,17 @@ TEST_F(Congestion, ASlowReceiverIsNotFloodedAndDoesNotDelayTheOthers) {
   EXPECT_EQ(lacking(2), 0U);
   EXPECT_LT(lacking(1), senders.size() / 2);
   expect_all_delivered(20s);
+}
+
+TEST_F(Congestion, ProbesPassTheLongQueueOfASlowReceiver) {
+  const Path path{400, 2000, 2, 3};
+  start_on(path);
+  world->loop().set_bottlenecks(world->address_of(1), {}, path.link());
+  overload(path, 1, 5s);
+  const std::uint64_t fallbacks = world->counter(1, Counter::probe_fallbacks);
+  overload(path, 1, 85s);
+  EXPECT_GE(use_by(1, path, 90s), 0.7);
+  EXPECT_EQ(world->counter(1, Counter::probe_fallbacks), fallbacks);
 }
 
 TEST_F(Congestion, SeveralSendersShareTheShortQueueOfASlowReceiver) {

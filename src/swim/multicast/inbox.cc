@@ -19,8 +19,8 @@ constexpr std::uint32_t window_min = 8;
 constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
-constexpr Duration origin_patience = 100ms;
-constexpr Duration repair_patience = 5s;  // messages are kept while another member catches up
+constexpr Duration origin_patience = 750ms;  // longer than a pause and a lost frame
+constexpr Duration repair_patience = 5s;     // messages are kept while another member catches up
 
 wire::DataFrame peer_header_for(const wire::MessageId& id) {
   return {.from_peer = true,

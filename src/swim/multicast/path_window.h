@@ -8,7 +8,9 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
+#include <utility>
 
+#include "swim/multicast/heavy_loss.h"
 #include "swim/multicast/lost_frames.h"
 #include "swim/multicast/queue_delay.h"
 
@@ -25,6 +27,7 @@ struct PathFeedback {
   std::size_t lost_bytes = 0;        // the missing ones that no outage or narrow path explains
   bool lost_all_data = false;        // only requests have arrived, as on a path that has narrowed
   TimePoint lossless_since = never;  // see LossHistory
+  bool is_overloaded = false;        // see HeavyLoss
 };
 
 class PathWindow {
@@ -36,8 +39,11 @@ class PathWindow {
   // two frames, the window therefore shrinks by a pause between an ack and the next frame.
   [[nodiscard]] Duration pause(Duration round_trip) const {
     if (frames_ >= 2) return {};
-    return std::chrono::duration_cast<Duration>(round_trip * (2 / frames_ - 1));
+    // A policer adds no delay, so the round trip may be close to zero.
+    const Duration unit = is_overloaded_ ? std::max(round_trip, pause_unit_min) : round_trip;
+    return std::min(std::chrono::duration_cast<Duration>(unit * (2 / frames_ - 1)), pause_max);
   }
+  [[nodiscard]] bool is_overloaded() const { return is_overloaded_; }  // see HeavyLoss
 
   void on_sent(TimePoint now, std::size_t bytes) {
     if (unanswered_bytes_ == 0) unanswered_since_ = now;
@@ -57,8 +63,10 @@ class PathWindow {
     std::uint32_t in_flight = 0;                // including those
     std::optional<std::uint8_t> lost_frames{};  // as in wire::AckFrame, which a relay leaves out
     TimePoint active_since{};                   // see CongestionControl::on_ack()
+    bool follows_timeout = false;
     bool follows_outage = false;
     bool shows_progress = true;  // new bytes of messages have arrived
+    bool fills_gaps = false;     // perhaps also messages behind a missing one
   };
   // The first ack shows nothing, because its round trip may already include a queue.
   std::optional<PathFeedback> on_ack(TimePoint now, const Ack& ack) {
@@ -66,6 +74,7 @@ class PathWindow {
     base_.forget_if_older(ack.active_since);
     const std::size_t frame_bytes = unanswered_bytes_ / std::max(ack.in_flight, 1U);
     const std::uint32_t missing = missing_frames(ack);
+    watch_for_overload(now, ack, missing);
     history_.add(now, ack.answered, missing);
     const PathFeedback feedback{.first_sent_at = unanswered_since_,
                                 .last_sent_at = ack.sent_at,
@@ -75,20 +84,24 @@ class PathWindow {
                                 .missing_bytes = frame_bytes * missing,
                                 .lost_bytes = frame_bytes * congested_frames(ack, missing),
                                 .lost_all_data = ack.answered > 2 && !ack.shows_progress,
-                                .lossless_since = history_.lossless_since()};
+                                .lossless_since = history_.lossless_since(),
+                                .is_overloaded = is_overloaded_};
     unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
     queue_.add(now, feedback.excess_delay);
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
-    if (is_queued && feedback.lost_bytes > 0 && feedback.first_sent_at >= reduced_at_) {
+    const bool is_congested =
+        is_overloaded_ ? missing > 0 || ack.follows_timeout : is_queued && feedback.lost_bytes > 0;
+    if (queue_.get() > queue_max && !is_congested) {
+      empty_queue(now, ack, feedback);
+    } else if (!is_congested) {
+      frames_ =
+          std::min(frames_ + growth(is_queued) * static_cast<float>(ack.answered), frames_max);
+    } else if (feedback.first_sent_at >= reduced_at_) {
       frames_ = std::max(std::min(frames_, static_cast<float>(ack.in_flight)) / 2, frames_min);
       reduced_at_ = now;
-    } else if (feedback.lost_bytes == 0 || !is_queued) {
-      // Per round trip: a quarter of a frame, or of the window if nothing is queued.
-      const float growth = is_queued ? std::min(0.25F / frames_, growth_max) : 0.25F;
-      frames_ = std::min(frames_ + growth * static_cast<float>(ack.answered), frames_max);
     }
     return feedback;
   }
@@ -98,6 +111,36 @@ class PathWindow {
     std::uint64_t frame = 0;
     std::size_t bytes = 0;
   };
+
+  // For each answered frame. Per round trip, that is a quarter of the window on a free path, and
+  // otherwise at most a quarter of a frame.
+  [[nodiscard]] float growth(bool is_queued) const {
+    if (!is_queued && !is_overloaded_) return 0.25F;
+    return std::min({0.25F / frames_, growth_max, is_overloaded_ ? frames_ / 8 : growth_max});
+  }
+
+  // Probes wait in the same queue. It is emptied whole, or it would become part of the base round
+  // trip.
+  void empty_queue(TimePoint now, const Ack& ack, const PathFeedback& feedback) {
+    if (feedback.first_sent_at < reduced_at_) return;
+    const float queued = std::chrono::duration<float>{feedback.excess_delay} / ack.round_trip;
+    frames_ = std::min(frames_, std::max((1 - queued) * static_cast<float>(ack.in_flight), 2.0F));
+    reduced_at_ = now;
+  }
+
+  void watch_for_overload(TimePoint now, const Ack& ack, std::uint32_t missing) {
+    // A relay's path has two hops, and so more random loss, which the next direct ack counts too.
+    // Only the loss of many frames in a row is evidence there.
+    const bool ends_relay = std::exchange(was_relayed_, !ack.lost_frames) && ack.lost_frames;
+    if (!ack.lost_frames && (ack.fills_gaps || ack.answered < 8)) missing = 0;
+    const bool may_be_narrow = has_long_frame(ack) && !ack.shows_progress;
+    if (!ends_relay && !may_be_narrow) heavy_loss_.add(now, ack.answered, missing);
+    is_overloaded_ = heavy_loss_.is_recent(now);
+  }
+
+  [[nodiscard]] bool has_long_frame(const Ack& ack) const {
+    return last_long_ + ack.in_flight > sent_;
+  }
 
   // A short queue that overflows empties and fills so quickly that it often passes for jitter. It
   // still shows with far more of the losses than jitter would.
@@ -127,17 +170,20 @@ class PathWindow {
   // What an outage or a path for short datagrams has dropped is no sign of congestion.
   std::uint32_t congested_frames(const Ack& ack, std::uint32_t lost) {
     if (!ack.lost_frames) return 0;
-    const bool has_long_frame = last_long_ + ack.in_flight > sent_;
+    const bool may_be_too_long = has_long_frame(ack);
     if (trial_ && trial_->frame + ack.in_flight <= sent_ + ack.answered) {
       if (lost == 0 && !ack.follows_outage) passed_bytes_ = trial_->bytes;
       if (passed_bytes_ == trial_->bytes) last_long_ = 0;
       trial_.reset();
     }
-    return ack.follows_outage || has_long_frame ? 0 : lost;
+    return ack.follows_outage || may_be_too_long ? 0 : lost;
   }
 
+  static constexpr Duration pause_unit_min = std::chrono::milliseconds{10};
+  static constexpr Duration pause_max = std::chrono::milliseconds{250};
+  static constexpr Duration queue_max = std::chrono::milliseconds{250};
   static constexpr float queued_losses_min = 0.15F;
-  static constexpr float growth_max = 1.0F / 16;  // per frame, while a queue exists
+  static constexpr float growth_max = 1.0F / 16;
   static constexpr float frames_min = 1.0F / 8;
   static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
 
@@ -145,6 +191,7 @@ class PathWindow {
   QueueDelay queue_;
   LossReports losses_;
   LossHistory history_;
+  HeavyLoss heavy_loss_;
   std::uint64_t sent_ = 0;        // frames
   std::size_t passed_bytes_ = 0;  // a frame of this size has arrived
   std::uint64_t last_long_ = 0;   // the last frame that was clearly longer
@@ -155,6 +202,8 @@ class PathWindow {
   TimePoint drained_at_ = TimePoint::min();
   std::uint32_t drain_frames_ = UINT8_MAX;
   float frames_ = frames_max;
+  bool was_relayed_ = false;
+  bool is_overloaded_ = false;
   float queued_losses_ = 0;  // the share of recent losses that came with an evident queue
 };
 

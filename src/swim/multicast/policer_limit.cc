@@ -35,6 +35,7 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
   const bool follows_loss = has_limit() || lossy_periods_ > 0;
   if (follows_loss && feedback.lossless_since < lossy_since_) return restart(now);
   period_.answered += static_cast<double>(feedback.sent_bytes);
+  period_.overloaded |= feedback.is_overloaded;
   if (!is_queued) period_.missing += static_cast<double>(feedback.missing_bytes);
   if (now - period_.began < period_min || period_.answered < period_bytes_min) return;
 
@@ -42,7 +43,10 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
   if (!follows_loss) lossy_since_ = ended.began;
   const double loss = ended.missing / ended.answered;
   const double rate = ended.sent / std::chrono::duration<double>(now - ended.began).count();
-  const bool is_lossy = loss > random_loss_max || (loss >= loss_min(now) && ended.limited);
+  // A member's window may have been the limit instead, which spoils the comparison of periods.
+  if (ended.overloaded) previous_loss_ = 1;
+  const bool is_limited = ended.limited || ended.overloaded;
+  const bool is_lossy = loss > random_loss_max || (loss >= loss_min(now) && is_limited);
   if (!is_lossy) return on_clean_period(rate);
   on_lossy_period(now, rate, loss);
 }

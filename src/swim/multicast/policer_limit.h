@@ -34,6 +34,7 @@ class PolicerLimit {
     double answered = 0;
     double missing = 0;
     bool limited = false;
+    bool overloaded = false;  // see HeavyLoss
   };
 
   [[nodiscard]] bool has_limit() const { return limit_ < unlimited; }

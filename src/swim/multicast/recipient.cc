@@ -19,7 +19,6 @@ constexpr Duration poll_delay = 250ms;       // from the last request to a frame
 constexpr std::uint32_t ack_frames_min = 6;
 constexpr Duration ack_timeout_min = 15ms;
 constexpr Duration round_trip_max = 1s;
-constexpr Duration pause_max = 500ms;
 // The longest timeouts. They bound how late a member's return is noticed.
 constexpr Duration live_backoff_max = 500ms;
 constexpr Duration dead_backoff_max = 1s;
@@ -32,6 +31,16 @@ constexpr Duration confirmation_timeout = 10s;
 constexpr Duration stall_timeout = std::chrono::seconds{limits::multicast_stall_seconds};
 // If even the shortest frames with data are lost, retransmissions continue at a low rate.
 constexpr std::uint32_t fruitless_repairs_max = 8;
+
+// The messages that have arrived before the last gap. It wraps around.
+std::uint32_t arrived_count(const wire::AckFrame& ack) {
+  MessageIndex count = ack.next;
+  MessageIndex previous_end = ack.next;
+  for (const wire::Gap& gap : ack.missing()) {
+    count += gap.begin.index - std::exchange(previous_end, gap.end.index);
+  }
+  return static_cast<std::uint32_t>(count);
+}
 
 }  // namespace
 
@@ -118,6 +127,7 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
       std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - ack.time_ms)};
   measure(elapsed);
   const Duration waited = now - times.arrived;
+  const std::uint32_t count = arrived_count(ack);
   const PathWindow::Ack answer{
       .sent_at = now - elapsed,
       .round_trip = waited <= elapsed ? elapsed - waited : elapsed,
@@ -125,8 +135,10 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
       .in_flight = serial_ - answered_,
       .lost_frames = ack.relayed ? std::nullopt : std::optional{ack.lost_frames},
       .active_since = times.active_since,
+      .follows_timeout = timeouts_ > 0,
       .follows_outage = is_silent(),
-      .shows_progress = progressed};
+      .shows_progress = progressed,
+      .fills_gaps = std::exchange(arrived_count_, count) != count};
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (!ack.relayed) unit_loss_.on_ack(now, ack.serial, ack.lost_frames);
@@ -145,9 +157,8 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
     schedule_poll(now, window);
   }
   const auto feedback = path_.on_ack(now, answer);
-  if (const Duration pause = path_.pause(round_trip_); pause > Duration{0}) {
-    paused_until_ = std::min(paused_until_, now + std::min(pause, pause_max));
-  }
+  const Duration pause = path_.pause(round_trip_);
+  if (pause > Duration{0}) paused_until_ = std::min(paused_until_, now + pause);
   return feedback;
 }
 
@@ -203,8 +214,10 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
 }
 
 Duration Recipient::timeout(const SendWindow& window) const {
+  // The requests of several senders could by themselves overload the path.
+  const Duration pause = path_.is_overloaded() ? path_.pause(round_trip_) : Duration{0};
   const Duration first =
-      round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min;
+      round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min + pause;
   // It doubles with every second timeout, because loss is likelier than congestion.
   const bool fast = probably_unsupported_ && !confirmed_;
   const std::uint32_t doublings = std::min(fast ? 3 + timeouts_ : timeouts_ / 2, 16U);

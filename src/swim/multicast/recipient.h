@@ -191,6 +191,7 @@ class Recipient {
   Duration initial_timeout_;
   Duration round_trip_{-1};  // smoothed; negative until measured
   std::uint32_t timeouts_ = 0;
+  std::uint32_t arrived_count_ = 0;  // according to the last ack
   std::uint32_t fruitless_repairs_ = 0;
   std::uint32_t window_;  // frames
 
