@@ -36,8 +36,10 @@ if(NOT GOSSIPOD_SANITIZE)  # whose own memory is terabytes to look through
     SOURCES secrets_test.cc
     BODIES ${gossipod_bodies}
     LABELS integration)
-  # Who looks up functions at the first call leaves what was in the registers on the stack.
-  target_link_options(integration_secrets PRIVATE -Wl,-z,now)
+  # As SECURITY.md requires. Linking with -z now would not cover calls within shared libraries.
+  foreach(body IN LISTS gossipod_bodies)
+    set_property(TEST integration_secrets.${body} APPEND PROPERTY ENVIRONMENT LD_BIND_NOW=1)
+  endforeach()
 endif()
 if(GOSSIPOD_WITH_ASIO)
   # g++ 12 does not see that Asio's coroutine frames are allocated by the class that frees them.
