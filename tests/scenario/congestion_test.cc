@@ -312,6 +312,36 @@ TEST_F(Congestion, ARouteThatGrewLongerWhileIdleIsNotMistakenForIt) {
   expect_all_delivered(2s);
 }
 
+TEST_F(Congestion, DeliveryResumesAfterVeryHeavyRandomLoss) {
+  for (const auto& [path, within] : {std::pair{Path{640, 0, 2, 2, 10}, 15s},
+                                     {Path{640, 0, 2, 2, 25}, 15s},
+                                     {Path{320, 0, 40, 2}, 5s},
+                                     {Path{320, 0, 90, 1}, 5s}}) {
+    for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+      start_on(path, seed);
+      const Duration one_way = path.round_trip_ms * 500us;
+      world->set_weather({one_way, one_way, 600});
+      overload(path, 3, 22s);
+      world->set_weather({one_way, one_way, 10U * static_cast<unsigned>(path.loss_percent)});
+      EXPECT_TRUE(world->until([&] { return lacking(1) == 0; }, within))
+          << path.loss_percent << " %, " << path.round_trip_ms << " ms, seed " << seed;
+    }
+  }
+}
+
+TEST_F(Congestion, ModerateRandomLossIsNotMistakenForAPolicer) {
+  const Path offered{427, 0, 0, 2, 10};
+  for (std::uint64_t seed = 1; seed <= 24; ++seed) {
+    start_on(offered, seed);
+    int seconds_behind = 0;
+    for (int second = 0; second < 40; ++second) {
+      overload(offered, 1, 1s);
+      if (lacking(1) > 200) ++seconds_behind;  // one second's messages
+    }
+    EXPECT_LT(seconds_behind, 10) << seed;
+  }
+}
+
 TEST_F(Congestion, RandomLossIsNotMistakenForIt) {
   for (const int loss_percent : {5, 15, 30}) {
     const Path offered{8000, 0, 20, 9, loss_percent};

@@ -27,7 +27,7 @@ struct PathFeedback {
   std::size_t lost_bytes = 0;        // the missing ones that no outage or narrow path explains
   bool lost_all_data = false;        // only requests have arrived, as on a path that has narrowed
   TimePoint lossless_since = never;  // see LossHistory
-  bool is_overloaded = false;        // see HeavyLoss
+  bool is_overloaded = false;        // see HeavyLoss::is_confirmed()
 };
 
 class PathWindow {
@@ -39,8 +39,8 @@ class PathWindow {
   // two frames, the window therefore shrinks by a pause between an ack and the next frame.
   [[nodiscard]] Duration pause(Duration round_trip) const {
     if (frames_ >= 2) return {};
-    // A policer adds no delay, so the round trip may be close to zero.
-    const Duration unit = is_overloaded_ ? std::max(round_trip, pause_unit_min) : round_trip;
+    // The round trip says nothing about the rate of a policer.
+    const Duration unit = is_overloaded_ ? std::max(queue_.get(), pause_unit_min) : round_trip;
     return std::min(std::chrono::duration_cast<Duration>(unit * (2 / frames_ - 1)), pause_max);
   }
   [[nodiscard]] bool is_overloaded() const { return is_overloaded_; }  // see HeavyLoss
@@ -85,7 +85,7 @@ class PathWindow {
                                 .lost_bytes = frame_bytes * congested_frames(ack, missing),
                                 .lost_all_data = ack.answered > 2 && !ack.shows_progress,
                                 .lossless_since = history_.lossless_since(),
-                                .is_overloaded = is_overloaded_};
+                                .is_overloaded = heavy_loss_.is_confirmed(now)};
     unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
@@ -134,8 +134,10 @@ class PathWindow {
     const bool ends_relay = std::exchange(was_relayed_, !ack.lost_frames) && ack.lost_frames;
     if (!ack.lost_frames && (ack.fills_gaps || ack.answered < 8)) missing = 0;
     const bool may_be_narrow = has_long_frame(ack) && !ack.shows_progress;
-    if (!ends_relay && !may_be_narrow) heavy_loss_.add(now, ack.answered, missing);
-    is_overloaded_ = heavy_loss_.is_recent(now);
+    if (!ends_relay && !may_be_narrow)
+      heavy_loss_.add(now, ack.answered, missing, ack.follows_timeout);
+    const bool was_overloaded = std::exchange(is_overloaded_, heavy_loss_.is_recent(now));
+    if (was_overloaded && !is_overloaded_) frames_ = std::max(frames_, 2.0F);
   }
 
   [[nodiscard]] bool has_long_frame(const Ack& ack) const {

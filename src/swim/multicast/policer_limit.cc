@@ -15,6 +15,7 @@ constexpr double limit_min = 12 << 10;  // bytes per second
 // Fewer may be an outage, or the search for a frame size that passes.
 constexpr int lossy_periods_min = 4;
 constexpr double suspicious_loss = 0.08;  // half of it once there is a limit
+constexpr double moderate_loss_max = 0.2;
 constexpr double random_loss_max = 0.7;
 constexpr Duration tolerance = 30s;  // for loss that a limit did not reduce
 
@@ -43,8 +44,14 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
   if (!follows_loss) lossy_since_ = ended.began;
   const double loss = ended.missing / ended.answered;
   const double rate = ended.sent / std::chrono::duration<double>(now - ended.began).count();
-  // A member's window may have been the limit instead, which spoils the comparison of periods.
-  if (ended.overloaded) previous_loss_ = 1;
+  if (is_ineffective(loss) && !ended.overloaded) {
+    tolerate(now, std::max(unlimited_loss_, suspicious_loss));
+    return restart(now);
+  }
+  if (ended.overloaded) {  // a member's window has already shown that the loss is not random
+    previous_loss_ = 1;
+    lossy_periods_ = lossy_periods_min;
+  }
   const bool is_limited = ended.limited || ended.overloaded;
   const bool is_lossy = loss > random_loss_max || (loss >= loss_min(now) && is_limited);
   if (!is_lossy) return on_clean_period(rate);
@@ -56,19 +63,35 @@ double PolicerLimit::loss_min(TimePoint now) const {
   return now < tolerant_until_ ? std::max(least, 1.5 * tolerated_loss_) : least;
 }
 
+// Moderate random loss varies so much that each lower limit can seem to help. Averages show that it
+// does not.
+bool PolicerLimit::is_ineffective(double loss) {
+  double& average = has_limit() ? limited_loss_ : unlimited_loss_;
+  average += (loss - average) / 3;
+  if (!has_limit()) limited_loss_ = 0;
+  return limit_ < 0.9 * first_limit_ && unlimited_loss_ < moderate_loss_max &&
+         limited_loss_ > 0.6 * std::max(unlimited_loss_, suspicious_loss);
+}
+
+void PolicerLimit::tolerate(TimePoint now, double loss) {
+  tolerated_loss_ = loss;
+  tolerant_until_ = now + tolerance;
+}
+
 void PolicerLimit::on_lossy_period(TimePoint now, double rate, double loss) {
   const double loss_before = std::exchange(previous_loss_, loss);
   if (++lossy_periods_ < lossy_periods_min && !has_limit()) return;
   // After growth, the policer's burst allowance hides part of the first period's loss.
   const bool is_comparable = has_limit() && lossy_periods_ > 2;
   if (is_comparable && loss > 0.8 * loss_before && loss <= random_loss_max) {
-    tolerated_loss_ = loss;
-    tolerant_until_ = now + tolerance;
+    tolerate(now, loss);
     // Light loss is too uncertain to end the limit, which then only grows again.
     if (loss >= suspicious_loss) restart(now);
     return;
   }
+  const bool is_first = !has_limit();
   limit_ = std::max(headroom * rate * std::max(1 - loss, remaining_share_min), limit_min);
+  if (is_first) first_limit_ = limit_;
   growth_ = 0;
 }
 

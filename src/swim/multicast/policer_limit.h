@@ -39,15 +39,20 @@ class PolicerLimit {
 
   [[nodiscard]] bool has_limit() const { return limit_ < unlimited; }
   [[nodiscard]] double loss_min(TimePoint now) const;
+  bool is_ineffective(double loss);  // call once per period
+  void tolerate(TimePoint now, double loss);
   void on_lossy_period(TimePoint now, double rate, double loss);
   void on_clean_period(double rate);
 
   Period period_;
   double limit_ = unlimited;
+  double first_limit_ = 0;
   double growth_ = 0;        // of the limit, in the last period
   TimePoint lossy_since_{};  // the first of the periods that led to the limit
   int lossy_periods_ = 0;    // in a row
   double previous_loss_ = 0;
+  double unlimited_loss_ = 0;  // averages of the last periods without and with a limit
+  double limited_loss_ = 0;
   double tolerated_loss_ = 0;
   TimePoint tolerant_until_ = TimePoint::min();
 };
