@@ -67,6 +67,7 @@ constexpr auto rare_schedules = std::to_array<RareSchedule>({
     {19702, 0x837d72bd, "ARefutationInThePacketThatEndsALeaveCounts"},
     {1044, 0xe7e8bbac, "ALeaveWaitsForItsTimeoutForAMemberWithoutMulticast"},
     {4489, 0x25e40e13, "EarlierMessagesToAMemberWithoutMulticastDoNotShortenALeave"},
+    {17292, 0x6c6c5eb5, "ANarrowedPathIsNotMistakenForAPolicer"},
 });
 
 class RareSchedules : public testing::TestWithParam<RareSchedule> {};

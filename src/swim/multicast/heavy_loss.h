@@ -23,6 +23,12 @@ class HeavyLoss {
         memory * missing_ + frames * static_cast<float>(missing) / static_cast<float>(answered);
     if (missing_ >= missing_min && missing_ >= share_min * answered_) begin_period(now);
   }
+  // The loss so far may have another cause.
+  void forget_unless_confirmed(TimePoint now) {
+    if (is_confirmed(now)) return;
+    missing_ = 0;
+    if (is_recent(now)) ends_at_ = TimePoint::min();
+  }
   [[nodiscard]] bool is_recent(TimePoint now) const { return now < ends_at_; }
   [[nodiscard]] bool is_confirmed(TimePoint now) const { return is_recent(now) && periods_ > 0; }
 
@@ -32,8 +38,9 @@ class HeavyLoss {
     clean_frames_ = is_lossy ? 0 : clean_frames_ + answered;
     if (clean_frames_ >= clean_frames_max) ends_at_ = now;
     // Other senders may not have slowed down yet.
-    if (is_lossy && lossy_acks_ > lasting_share_min)
+    if (is_lossy && lossy_acks_ > lasting_share_min) {
       ends_at_ = std::max(ends_at_, now + first_period / 2);
+    }
   }
 
   void begin_period(TimePoint now) {

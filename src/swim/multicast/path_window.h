@@ -53,6 +53,7 @@ class PathWindow {
     last_long_ = sent_;
     if (!trial_) trial_ = {sent_, bytes};
   }
+  void on_shorter_frames(TimePoint now) { heavy_loss_.forget_unless_confirmed(now); }
   // No ack will follow for the frames so far.
   void forget_unanswered() { unanswered_bytes_ = 0; }
 

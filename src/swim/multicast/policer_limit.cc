@@ -80,6 +80,8 @@ void PolicerLimit::tolerate(TimePoint now, double loss) {
 
 void PolicerLimit::on_lossy_period(TimePoint now, double rate, double loss) {
   const double loss_before = std::exchange(previous_loss_, loss);
+  // The first period may include the policer's burst allowance.
+  proven_rate_ = lossy_periods_ == 0 ? 0 : std::max(proven_rate_, rate * (1 - loss));
   if (++lossy_periods_ < lossy_periods_min && !has_limit()) return;
   // After growth, the policer's burst allowance hides part of the first period's loss.
   const bool is_comparable = has_limit() && lossy_periods_ > 2;
@@ -98,7 +100,9 @@ void PolicerLimit::on_lossy_period(TimePoint now, double rate, double loss) {
 void PolicerLimit::on_clean_period(double rate) {
   lossy_periods_ = 0;
   growth_ = std::clamp(2 * growth_, first_growth, 1.0);
-  limit_ = limit_ < 4 * rate ? limit_ * (1 + growth_) : unlimited;
+  // The limit is too low if something else had reduced the rate in the period before it.
+  const double recovered = std::min(2 * limit_, headroom * proven_rate_);
+  limit_ = limit_ < 4 * rate ? std::max(limit_ * (1 + growth_), recovered) : unlimited;
 }
 
 }  // namespace gossipod::swim

@@ -47,6 +47,7 @@ class PolicerLimit {
   Period period_;
   double limit_ = unlimited;
   double first_limit_ = 0;
+  double proven_rate_ = 0;   // the most that the last lossy periods have delivered
   double growth_ = 0;        // of the limit, in the last period
   TimePoint lossy_since_{};  // the first of the periods that led to the limit
   int lossy_periods_ = 0;    // in a row

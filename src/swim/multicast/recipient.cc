@@ -182,6 +182,7 @@ void Recipient::count_failure(TimePoint now, std::size_t packet_bytes) {
   if (frame_size_.on_failure(now, packet_bytes)) {
     fruitless_repairs_ = 0;
     repairs_ = {};
+    path_.on_shorter_frames(now);
   } else if (++fruitless_repairs_ >= fruitless_repairs_max) {
     fruitless_repairs_ = fruitless_repairs_max;
     repair_from_ = now + poll_delay;
