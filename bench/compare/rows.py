@@ -46,8 +46,10 @@ def delivery(job: str) -> tuple[Row, ...]:
             Row(job, "latency_ms_p99", "Latency, p99 (ms)"))
 
 
-def sustained(job: str, title: str, *more: Row) -> Table:
-    return Table(job, title, (*delivery(job), *more, Row(job, "kill_all_s", "Crash detection (s)"),
+def sustained(job: str, title: str) -> Table:
+    return Table(job, title, (*delivery(job), Row(job, "cpu_cores", "CPU, all nodes (cores)"),
+                              Row(job, "bytes_per_byte", "Bytes sent per byte delivered"),
+                              Row(job, "kill_all_s", "Crash detection (s)"),
                               Row(job, "false_positives", "False positives", worst=True)))
 
 
@@ -85,9 +87,7 @@ TABLES = (
     Table("python", "Python, messages per second", (
         rate("python", "1 receiver, single calls", "single"),
         rate("python", "1 receiver, batches of 1,000", "batches"))),
-    sustained("sustained", "10 nodes, 2,000 per second",
-              Row("sustained", "cpu_cores", "CPU, all nodes (cores)"),
-              Row("sustained", "bytes_per_byte", "Bytes sent per byte delivered")),
+    sustained("sustained", "10 nodes, 2,000 per second"),
     sustained("raised", "10 nodes, 20,000 per second, raised budget"),
     sustained("lossy", "50 nodes, 1,000 per second, 5 % loss"),
     Table("latency", "Latency by cluster size", (
@@ -160,8 +160,8 @@ HEADLINES = (
     replace(UPDATE, title="Metadata update among 50 processes (ms)"),
     IDLE_CPU,
     MEMORY,
-    replace(RATES[1], title="100-byte messages per second to 1 receiver"),
-    replace(RATES[9], title="100-byte messages per second to 9 receivers"),
+    replace(RATES[1], title="100-byte messages per second to 1 receiver, raised limits"),
+    replace(RATES[9], title="100-byte messages per second to 9 receivers, raised limits"),
     replace(STATE_CHANGE, title="A change of replicated state among 50 nodes (ms)"),
 )
 HEADLINE_JOBS = frozenset(row.job for row in HEADLINES)

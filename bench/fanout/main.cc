@@ -25,12 +25,16 @@ constexpr std::string_view fanout_usage =
     "usage: fanout broadcast|send|serf|c|zeromq [--receivers N] [--bytes N] [--seconds SECONDS]\n"
     "              [--body asio|io_uring] [--keys 0|1]\n";
 
+std::size_t message_bytes(const Options& options) {
+  return std::max(options.count("bytes", 100), number_bytes);
+}
+
 std::unique_ptr<Transport> transport_for(const Options& options) {
   const std::string& what = options.what();
   if (what == "broadcast" || what == "send") return node_transport(options, what == "send");
   if (what == "serf") return serf_transport(options);
   if (what == "c") return c_transport(options);
-  return what == "zeromq" ? zeromq_transport() : nullptr;
+  return what == "zeromq" ? zeromq_transport(message_bytes(options)) : nullptr;
 }
 
 class Receivers {
@@ -129,8 +133,8 @@ void run(Transport& transport, const Options& options, std::size_t count) {
 
   const double used_before = processor_seconds() + receivers.processor_seconds();
   const Clock::time_point start = Clock::now();
-  const std::uint64_t sent = send_for(transport, options.seconds("seconds", 3),
-                                      std::max(options.count("bytes", 100), number_bytes));
+  const std::uint64_t sent =
+      send_for(transport, options.seconds("seconds", 3), message_bytes(options));
   const Clock::time_point end =
       receivers.await_deliveries(sent * count, transport.is_reliable() ? Duration{5s} : 200ms);
   const double used = processor_seconds() + receivers.processor_seconds() - used_before;

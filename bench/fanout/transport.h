@@ -37,7 +37,7 @@ class Transport {
 [[nodiscard]] std::unique_ptr<Transport> node_transport(const Options& options, bool direct);
 [[nodiscard]] std::unique_ptr<Transport> serf_transport(const Options& options);
 [[nodiscard]] std::unique_ptr<Transport> c_transport(const Options& options);
-[[nodiscard]] std::unique_ptr<Transport> zeromq_transport();
+[[nodiscard]] std::unique_ptr<Transport> zeromq_transport(std::size_t message_bytes);
 
 // The defaults on loopback, with a raised budget.
 [[nodiscard]] Config fanout_config(const Options& options, std::string_view name);

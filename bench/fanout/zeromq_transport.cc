@@ -1,9 +1,11 @@
-// ZeroMQ's XPUB and SUB sockets over TCP, with their defaults. ZMQ_XPUB_NODROP makes the sender
-// wait instead of dropping messages. The sockets last as long as the process.
+// ZeroMQ's XPUB and SUB sockets over TCP. ZMQ_XPUB_NODROP makes the sender wait instead of dropping
+// messages. The queues are raised from 1,000 messages to the size of gossipod's, which makes ZeroMQ
+// faster. The sockets last as long as the process.
 #include "transport.h"
 
 #ifdef GOSSIPOD_WITH_ZEROMQ
 
+#include <gossipod/limits.h>
 #include <zmq.h>
 
 #include <array>
@@ -18,8 +20,13 @@ void require_zeromq(int result) {
 
 class ZeroMqTransport final : public Transport {
  public:
+  explicit ZeroMqTransport(std::size_t message_bytes)
+      : queue_messages_{
+            static_cast<int>(limits::multicast_window_bytes / (message_bytes + overhead_bytes))} {}
+
   std::string listen() override {
     socket_ = zmq_socket(zmq_ctx_new(), ZMQ_XPUB);
+    set(ZMQ_SNDHWM, queue_messages_);
     set(ZMQ_XPUB_NODROP, 1);
     set(ZMQ_XPUB_VERBOSE, 1);
     set(ZMQ_RCVTIMEO, static_cast<int>(std::chrono::milliseconds{step_timeout}.count()));
@@ -40,6 +47,7 @@ class ZeroMqTransport final : public Transport {
 
   void receive(const std::string& /*name*/, const std::string& address, Tally& tally) override {
     socket_ = zmq_socket(zmq_ctx_new(), ZMQ_SUB);
+    set(ZMQ_RCVHWM, queue_messages_);
     require_zeromq(zmq_setsockopt(socket_, ZMQ_SUBSCRIBE, "", 0));
     require_zeromq(zmq_connect(socket_, address.c_str()));
     std::thread{[socket = socket_, &tally] {
@@ -56,18 +64,24 @@ class ZeroMqTransport final : public Transport {
     require_zeromq(zmq_setsockopt(socket_, option, &value, sizeof value));
   }
 
+  static constexpr std::size_t overhead_bytes = 96;  // that gossipod counts for each message
+
+  const int queue_messages_;
   void* socket_ = nullptr;
 };
 
 }  // namespace
 
-std::unique_ptr<Transport> zeromq_transport() { return std::make_unique<ZeroMqTransport>(); }
+std::unique_ptr<Transport> zeromq_transport(std::size_t message_bytes) {
+  return std::make_unique<ZeroMqTransport>(message_bytes);
+}
 
 }  // namespace gossipod::bench
 
 #else
 
-std::unique_ptr<gossipod::bench::Transport> gossipod::bench::zeromq_transport() {
+std::unique_ptr<gossipod::bench::Transport> gossipod::bench::zeromq_transport(
+    std::size_t /*message_bytes*/) {
   give_up("absent", "libzmq is not installed");
 }
 
