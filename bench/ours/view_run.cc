@@ -58,7 +58,7 @@ void run_view(const Options& options) {
   while (!asked() && std::chrono::steady_clock::now() < until) std::this_thread::sleep_for(100ms);
   control.ask("drain", self);
   control.ask("ping", self);
-  std::this_thread::sleep_for(10s);  // until bonds are looked for no more
+  std::this_thread::sleep_for(10s);  // the search for bonds may still follow
 
   Figures figures;
   figures.note("body", node->stats().body);
