@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG b59206c357868afd64cb90394288cf52212e2848)
+    GIT_TAG f58c226dede6cc95a05026e91bab90c732ce881c)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.16 REQUIRED)
