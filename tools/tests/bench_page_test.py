@@ -112,7 +112,8 @@ class Summary(unittest.TestCase):
         results = synthetic_results()
         results["fanout_9_100"][jobs.ZEROMQ] = [{"failed": "why"}]
         self.assertEqual([point[0] for point in self.series(results, 2)[0]], [1, 49])
-        self.assertIn("9 receivers | 2.00 | no result | ZeroMQ |", summary.headlines(results))
+        self.assertIn("9 receivers, raised limits | 2.00 | no result | ZeroMQ |",
+                      summary.headlines(results))
 
     def test_the_headlines_count_failed_runs(self):
         results = synthetic_results()
