@@ -251,8 +251,7 @@ bool Gossipod::Impl::hand_over(const QueuedSend& send) {
 }
 
 bool Gossipod::Impl::has_unpublished_events() const {
-  const cluster::SendQueue* const queue = core_->send_queue();
-  return queue != nullptr && queue->has_unpublished_events() && !loop_->on_its_thread();
+  return core_->has_unpublished_events() && !loop_->on_its_thread();
 }
 
 Result<void> Gossipod::send(std::string_view member, std::string_view data) {

@@ -67,7 +67,7 @@ class Gossipod::Impl : public std::enable_shared_from_this<Impl> {
 
   // Queues the message for the loop if there is credit for it. Otherwise it needs a call().
   [[nodiscard]] bool hand_over(const cluster::QueuedSend& send);
-  // True if Serf events were handed over that this thread could wait for.
+  // True if Serf events were sent that this thread could wait for.
   [[nodiscard]] bool has_unpublished_events() const;
 
   // The two halves of a call: `command` on the loop's thread, then the outcome.

@@ -60,6 +60,7 @@ class NodeCore : public std::enable_shared_from_this<NodeCore> {
   [[nodiscard]] const PublishedStates* states() const { return publisher_.states(); }  // or null
   [[nodiscard]] EventQueue& events() { return *publisher_.events(); }
   [[nodiscard]] SendQueue* send_queue() const { return intake_.queue(); }  // or null
+  [[nodiscard]] bool has_unpublished_events() const { return intake_.has_unpublished_events(); }
   [[nodiscard]] bool accepts_data(std::string_view data) const {
     return !layer_ || layer_->check_message(data);
   }

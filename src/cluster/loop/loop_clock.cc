@@ -15,10 +15,11 @@ Duration system_uptime() {
 
 }  // namespace
 
-LoopClock::LoopClock(const Loop& loop)
-    : loop_{loop},
-      simulated_{loop.body() == "virtual" ||
-                 (loop.turned_by_caller() && !loop.wall_clock_ahead())} {
+bool has_simulated_time(const Loop& loop) {
+  return loop.body() == "virtual" || (loop.turned_by_caller() && !loop.wall_clock_ahead());
+}
+
+LoopClock::LoopClock(const Loop& loop) : loop_{loop}, simulated_{has_simulated_time(loop)} {
   update();
 }
 

@@ -12,6 +12,9 @@
 
 namespace gossipod::cluster {
 
+// True if its time does not follow the system's clock.
+[[nodiscard]] bool has_simulated_time(const Loop& loop);
+
 class LoopClock {
  public:
   explicit LoopClock(const Loop& loop);

@@ -5,6 +5,8 @@
 #include <algorithm>
 #include <chrono>
 
+#include "cluster/loop/loop_clock.h"
+
 namespace gossipod::cluster {
 namespace {
 
@@ -21,6 +23,7 @@ constexpr Duration stream_interval = 200us;
 void SendIntake::on_send(std::string_view member) {
   if (!engine_.is_open() || !engine_.shared().on_its_thread()) return;
   const TimePoint now = engine_.now();
+  compare_clocks(now);
   const bool continues = burst_ && now < burst_->ends_at;
   if (occasional_.take(now) && !continues) return;
   if (!burst_) {
@@ -88,23 +91,27 @@ std::size_t SendIntake::drain(bool revoke) {
   burst_->queue.take(burst_->taken, revoke);
   if (burst_->taken.empty()) return 0;
   const TimePoint now = engine_.now();
-  // `now` is the start of the iteration, so the largest difference is the best estimate.
-  burst_->clock_offset =
-      std::max(burst_->clock_offset,
-               now.time_since_epoch() - std::chrono::steady_clock::now().time_since_epoch());
+  compare_clocks(now);
+  const TimePoint latest = has_simulated_time(engine_.shared().loop()) ? now : never;
   if (layer_ != nullptr) layer_->settle(now, false);
-  const std::size_t count =
-      burst_->taken.consume([this, now](const QueuedSend& send) { pass_on(now, send); });
+  const std::size_t count = burst_->taken.consume([&](const QueuedSend& send) {
+    // The age of a message counts from its call, even if the process was paused since. The call may
+    // also be later than `now`, and a member may have started in between.
+    pass_on(now, std::min(TimePoint{send.at.time_since_epoch() + clock_offset_}, latest), send);
+  });
   if (count > 1 || !occasional_.take(now)) extend_burst(now);
   engine_.touch();
   return count;
 }
 
-void SendIntake::pass_on(TimePoint now, const QueuedSend& send) {
+// `now` is the start of the iteration, so the largest difference is the best estimate.
+void SendIntake::compare_clocks(TimePoint now) {
+  const Duration steady = std::chrono::steady_clock::now().time_since_epoch();
+  clock_offset_ = std::max(clock_offset_, now.time_since_epoch() - steady);
+}
+
+void SendIntake::pass_on(TimePoint now, TimePoint called, const QueuedSend& send) {
   swim::Node& node = engine_.machine();
-  // The age of a message counts from its call, even if the process was paused since.
-  const TimePoint called =
-      std::min(TimePoint{send.at.time_since_epoch() + burst_->clock_offset}, now);
   switch (send.kind) {
     case QueuedSend::Kind::broadcast:
       return node.broadcast_admitted(now, called, as_bytes(send.data));

@@ -2,7 +2,7 @@
 // quick succession, and passes the queued messages to the protocol. An occasional message keeps its
 // round trip, so that it has left the process when its call returns.
 //
-// Threads: loop thread only, except for queue().
+// Threads: loop thread only, except for queue() and has_unpublished_events().
 #pragma once
 
 #include <atomic>
@@ -39,7 +39,14 @@ class SendIntake {
   void grant(bool multicast);
   // Sends what is queued at once, and grants no more credit.
   void close();
+  // A call will complete before the iteration that publishes its Serf event.
+  void on_unpublished_event() { has_unpublished_event_ = true; }
+  [[nodiscard]] bool has_unpublished_events() const {
+    const SendQueue* const sends = queue();
+    return has_unpublished_event_ || (sends != nullptr && sends->has_unpublished_events());
+  }
   void on_published() {
+    if (has_unpublished_event_) has_unpublished_event_ = false;
     if (burst_) burst_->queue.on_published();
   }
 
@@ -49,7 +56,6 @@ class SendIntake {
     SendQueue queue;
     SendBatch taken;
     TimePoint ends_at{};
-    Duration clock_offset = Duration::min();  // the loop's time minus the steady clock's
     std::uint64_t packets_not_sent = 0;
     TimePoint overflowed_at = TimePoint::min();  // the socket's send buffer
     bool holds_memory = false;
@@ -57,7 +63,8 @@ class SendIntake {
   };
 
   std::size_t drain(bool revoke);
-  void pass_on(TimePoint now, const QueuedSend& send);
+  void compare_clocks(TimePoint now);
+  void pass_on(TimePoint now, TimePoint called, const QueuedSend& send);
   void extend_burst(TimePoint now);
   void release_memory_later();
 
@@ -66,8 +73,10 @@ class SendIntake {
   Published& published_;
   Layer* const layer_;
   TokenBucket occasional_{16, std::chrono::milliseconds{1}};
+  Duration clock_offset_ = Duration::min();  // the loop's time minus the steady clock's
   std::unique_ptr<Burst> burst_;
   std::atomic<SendQueue*> queue_{nullptr};
+  std::atomic<bool> has_unpublished_event_{false};
 };
 
 }  // namespace gossipod::cluster

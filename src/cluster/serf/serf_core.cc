@@ -130,8 +130,11 @@ void SerfCore::event(const PendingPointer<void>& pending, std::string_view name,
 
 void SerfCore::event_within(const PendingPointer<void>& pending, const std::string& name,
                             const std::string& payload, bool coalesce, Duration timeout) {
-  core_->part<Commands>().send_within(
-      pending, timeout, [=, this] { return command()->event(name, payload, coalesce); });
+  core_->part<Commands>().send_within(pending, timeout, [=, this] {
+    Result<void> sent = command()->event(name, payload, coalesce);
+    if (sent) core_->part<SendIntake>().on_unpublished_event();
+    return sent;
+  });
 }
 
 void SerfCore::send_admitted_event(TimePoint admitted_at, std::string_view name,

@@ -170,13 +170,13 @@ bool SocketLoop::post(std::function<void()> task) {
 
 // Those that were posted before. One by one, because a task may turn the loop, or end it.
 void SocketLoop::run_tasks() {
-  Turn turn{*this};
   {
     const std::scoped_lock lock{mutex_};
     for (auto& task : posted_) tasks_.push_back(std::move(task));
     posted_.clear();
     has_posted_.store(false, std::memory_order_relaxed);
   }
+  Turn turn{*this};  // only now, so that no message is dated before the call that posted it
   for (std::size_t left = tasks_.size(); left > 0 && !tasks_.empty(); --left) {
     const auto task = std::move(tasks_.front());
     tasks_.pop_front();

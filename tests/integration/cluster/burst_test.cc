@@ -138,6 +138,38 @@ TEST_F(Burst, ACallNeedsNoAnswerOfTheProtocolThread) {
   expect_exactly(sent);
 }
 
+// The time of the protocol thread stands still while it is blocked.
+TEST_F(Burst, AMemberThatStartsWhileTheSenderIsBlockedGetsTheMessagesAfterThat) {
+  for (int round = 0; round < 50; ++round) {
+    const auto blocker = std::make_shared<LoopBlocker>();
+    Parts parts;
+    parts.observer = blocker;
+    start(unhurried("a"), unhurried("b"), parts);
+    // In a stream of messages, a timer takes them from the queue, late in an iteration.
+    const std::jthread caller{[&] {
+      for (int i = 0; i <= 2000 || (blocker->blocks && !blocker->is_blocked); ++i) {
+        if (i == 2000) blocker->blocks = true;
+        EXPECT_TRUE(sender->broadcast_within("0", patience));
+        if (i % 16 == 0) std::this_thread::yield();
+      }
+    }};
+    EXPECT_TRUE(eventually([&] { return blocker->is_blocked.load(); }));
+    std::this_thread::sleep_for(3ms);  // ages are rounded to milliseconds
+
+    const auto late = std::make_shared<Tally>();
+    parts = {};
+    parts.handler = late;
+    Gossipod newcomer = started(built(unhurried("c")), parts);
+    // It returns only if there is credit.
+    const auto sent = std::async(std::launch::async, [&] { EXPECT_TRUE(sender->broadcast("1")); });
+    static_cast<void>(sent.wait_for(3ms));
+    blocker->release();
+    sent.wait();
+    ASSERT_TRUE(newcomer.join(address(*sender), patience));
+    ASSERT_TRUE(eventually([&] { return late->sum == 1; }, 3s)) << round;
+  }
+}
+
 TEST(DatagramBurst, EachCallWaitsForTheProtocolThreadWhileTheSendBufferOverflows) {
   FaultyNetwork network;
   const auto blocker = std::make_shared<LoopBlocker>();
@@ -259,15 +291,25 @@ TEST_F(Burst, AHandlerThatIsSlowerThanTheSenderMissesNothing) {
   expect_exactly(count);
 }
 
+int count_events(Serf& node) {
+  int count = 0;
+  while (const auto event = node.next_event()) count += event->kind == serf::Event::Kind::user;
+  return count;
+}
+
+// A single member gets no credit, so each call takes a round trip.
+TEST(SerfBurst, TheSenderFindsAnEventThatWasNotQueuedAtOnce) {
+  Serf alone = *Serf::start(built(unhurried("a")));
+  for (int i = 0; i < 5000; ++i) {
+    ASSERT_TRUE(alone.event_within("e", "x", false, patience));
+    ASSERT_EQ(count_events(alone), 1) << i;
+  }
+}
+
 TEST(SerfBurst, TheSenderFindsEachOfItsEventsAtOnceAndLimitsHold) {
   Serf a = *Serf::start(built(unhurried("a")));
   Serf b = *Serf::start(built(unhurried("b")));
   ASSERT_TRUE(b.join(address(a.node()), patience));
-  const auto count_events = [](Serf& node) {
-    int count = 0;
-    while (const auto event = node.next_event()) count += event->kind == serf::Event::Kind::user;
-    return count;
-  };
   constexpr int rounds = 50;
   constexpr int each = 100;
   for (int round = 0; round < rounds; ++round) {
