@@ -104,8 +104,8 @@ void ViewStatus::update() {
     if (guard_.misses_peers() && second_hand && hosts_.live_hosts() > 0) contact_.start();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
-  // Members on this host have confirmed the deaths, so the other hosts return one by one.
-  if (guard_.until(now) && !starting_ && hosts_.has_local_peers() && hosts_.lost_hosts() > 0)
+  // The other hosts may return one by one.
+  if (guard_.until(now) && !starting_ && hosts_.lost_hosts() > 0)
     settled_at_ = now + config_.probing_interval;
   View view{.name_in_use = node_.name_in_use(),
             .isolated = guard_.until(now) || now < settled_at_,
