@@ -88,6 +88,7 @@ void ViewStatus::on_progress(JoinProgress progress) {
 }
 
 void ViewStatus::on_contact(bool cut_off) {
+  was_cut_off_ = was_cut_off_ || cut_off;
   cut_off ? guard_.on_isolated(std::chrono::steady_clock::now()) : guard_.on_reconnected();
   update();
 }
@@ -104,14 +105,16 @@ void ViewStatus::update() {
     if (guard_.misses_peers() && second_hand && hosts_.live_hosts() > 0) contact_.start();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
-  // The other hosts may return one by one.
-  if (guard_.until(now) && !starting_ && hosts_.lost_hosts() > 0)
+  // After a partition, or deaths that members on this host have confirmed, hosts return one by one.
+  const bool returns_slowly = was_cut_off_ || hosts_.has_local_peers();
+  if (guard_.until(now) && !starting_ && returns_slowly && hosts_.lost_hosts() > 0)
     settled_at_ = now + config_.probing_interval;
   View view{.name_in_use = node_.name_in_use(),
             .isolated = guard_.until(now) || now < settled_at_,
             .alone = guard_.misses_peers() || now < settled_at_,
             .in_doubt = contact_.state() == ContactTest::State::testing};
   starting_ = starting_ && view.isolated;
+  was_cut_off_ = was_cut_off_ && view.isolated;
   // After one attempt, the snapshot delays only the end of the isolation, so that a stopped
   // cluster can be started one host at a time.
   const bool waits =

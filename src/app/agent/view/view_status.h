@@ -50,7 +50,8 @@ class ViewStatus {
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;
-  bool starting_ = true;  // the first isolated period has not ended
+  bool starting_ = true;      // the first isolated period has not ended
+  bool was_cut_off_ = false;  // in the current isolated period
   bool last_was_announced_ = false;
 };
 
