@@ -165,6 +165,20 @@ class Isolation(IsolatedStateCase):
         with self.isolate("bc") as a:
             self.assert_not_isolated(a)
 
+    def test_waits_for_suspects_after_the_first_host_has_returned(self):
+        a, others = self.cluster("bcd")
+        stream = self.enterContext(a.events("?kind=reconnected"))
+        for each in others:
+            each.signal(signal.SIGSTOP)
+            self.addCleanup(each.signal, signal.SIGCONT)
+        a.wait_for_answer("/readyz", 503)
+        a.wait_for_member("c", "suspect")
+        others[0].signal(signal.SIGCONT)
+        stream.next()
+        a.wait_for_member("b")
+        self.assertTrue(a.get("/v1/self")["blind"])
+        a.wait_for_answer("/readyz")  # although two hosts never return
+
     def survivor_of(self, names):
         a, others = self.cluster(names)
         for each in others:

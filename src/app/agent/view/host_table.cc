@@ -25,8 +25,8 @@ void HostTable::update(const Member& member, bool announced) {
     ties_.erase({earlier.mapped().agent, member.name});
   }
   if (announced) return;
-  Entry& entry = members_[member.name] = {member.endpoint, tied_agent(member.metadata),
-                                          member.state != MemberState::dead};
+  Entry& entry =
+      members_[member.name] = {member.endpoint, tied_agent(member.metadata), member.state};
   entry.host = host_of(member.name, entry);
   count(entry, true);
   if (!entry.agent.empty()) ties_.emplace(entry.agent, member.name);
@@ -50,13 +50,14 @@ std::string HostTable::host_of(const std::string& name, const Entry& entry) cons
 
 void HostTable::count(const Entry& entry, bool add) {
   const auto adjust = [add](std::size_t& number) { return add ? ++number : --number; };
-  if (entry.live) adjust(live_members_);
+  if (entry.live()) adjust(live_members_);
   if (entry.host.empty()) {
-    if (entry.live) adjust(local_members_);
+    if (entry.live()) adjust(local_members_);
     return;
   }
+  if (entry.state != MemberState::alive) adjust(missing_members_);
   if (adjust(known_[entry.host]) == 0) known_.erase(entry.host);
-  if (entry.live && adjust(live_[entry.host]) == 0) live_.erase(entry.host);
+  if (entry.live() && adjust(live_[entry.host]) == 0) live_.erase(entry.host);
 }
 
 std::vector<std::string> HostTable::next_remote(std::size_t count) {
@@ -65,7 +66,7 @@ std::vector<std::string> HostTable::next_remote(std::size_t count) {
   auto at = members_.upper_bound(cursor_);
   for (std::size_t left = members_.size(); left > 0 && peers.size() < count; --left, ++at) {
     if (at == members_.end()) at = members_.begin();
-    if (!at->second.live || !hosts.insert(at->second.host).second) continue;
+    if (!at->second.live() || !hosts.insert(at->second.host).second) continue;
     peers.push_back(at->first);
     cursor_ = at->first;
   }

@@ -29,6 +29,8 @@ class HostTable {
   [[nodiscard]] std::size_t lost_hosts() const { return known_.size() - live_.size(); }
   [[nodiscard]] std::size_t live_members() const { return live_members_; }
   [[nodiscard]] bool has_local_peers() const { return local_members_ > 0; }
+  // True if a member on another host is suspect or dead.
+  [[nodiscard]] bool has_missing_members() const { return missing_members_ > 0; }
   // Up to `count` live members of different other hosts. Later calls continue with the next ones.
   [[nodiscard]] std::vector<std::string> next_remote(std::size_t count);
 
@@ -36,8 +38,10 @@ class HostTable {
   struct Entry {
     Endpoint endpoint;
     std::string agent;  // that it is tied to
-    bool live = false;
+    MemberState state = MemberState::dead;
     std::string host{};  // empty for this agent's own
+
+    [[nodiscard]] bool live() const { return state != MemberState::dead; }
   };
   [[nodiscard]] std::string host_of(const std::string& name, const Entry& entry) const;
   void count(const Entry& entry, bool add);
@@ -49,6 +53,7 @@ class HostTable {
   std::set<std::pair<std::string, std::string>> ties_;  // agent and member
   std::size_t live_members_ = 0;
   std::size_t local_members_ = 0;
+  std::size_t missing_members_ = 0;
   std::string cursor_ = self_;
 };
 

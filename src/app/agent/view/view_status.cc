@@ -16,6 +16,7 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       on_change_{std::move(on_change)},
       hosts_{config.name, node.node().local_endpoint()},
       guard_{settings.blind_max},
+      return_wait_{config.probing_interval},
       contact_{io, node.node(), config, hosts_,
                [this](ContactTest::State state) {
                  if (state == ContactTest::State::idle) guard_.on_response();
@@ -106,12 +107,13 @@ void ViewStatus::update() {
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
   // After a partition, or deaths that members on this host have confirmed, hosts return one by one.
-  const bool returns_slowly = was_cut_off_ || hosts_.has_local_peers();
-  if (guard_.until(now) && !starting_ && returns_slowly && hosts_.lost_hosts() > 0)
-    settled_at_ = now + config_.probing_interval;
+  const bool returns_slowly = was_cut_off_ || (hosts_.has_local_peers() && hosts_.lost_hosts() > 0);
+  const auto limit = guard_.until(now);
+  if (limit && !starting_ && returns_slowly) return_wait_.restart(now, *limit);
+  const bool awaits_returns = return_wait_.continues(now, hosts_.has_missing_members());
   View view{.name_in_use = node_.name_in_use(),
-            .isolated = guard_.until(now) || now < settled_at_,
-            .alone = guard_.misses_peers() || now < settled_at_,
+            .isolated = limit || awaits_returns,
+            .alone = guard_.misses_peers() || awaits_returns,
             .in_doubt = contact_.state() == ContactTest::State::testing};
   starting_ = starting_ && view.isolated;
   was_cut_off_ = was_cut_off_ && view.isolated;

@@ -17,6 +17,7 @@
 #include "app/agent/view/contact_test.h"
 #include "app/agent/view/host_table.h"
 #include "app/agent/view/isolation_guard.h"
+#include "app/agent/view/return_wait.h"
 #include "app/agent/view/view.h"
 
 namespace gossipod::app::agent {
@@ -42,11 +43,11 @@ class ViewStatus {
   const ViewListener on_change_;
   HostTable hosts_;
   IsolationGuard guard_;
+  ReturnWait return_wait_;
   ContactTest contact_;
   asio::steady_timer timer_;
   std::optional<View> view_;
   std::vector<Endpoint> snapshot_hosts_;  // members of the snapshot on other hosts
-  IsolationGuard::Time settled_at_{};     // the isolation lasts at least until then
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;
