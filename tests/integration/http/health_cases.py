@@ -179,6 +179,31 @@ class Isolation(IsolatedStateCase):
         self.assertTrue(a.get("/v1/self")["blind"])
         a.wait_for_answer("/readyz")  # although two hosts never return
 
+    def test_a_host_that_returns_without_responding_is_no_contact(self):
+        a = self.agent("a")
+        others = self.stand_ins(a, THREE)
+        wait_until(lambda: samples(scrape(a))["gossipod_acks_received_total"], "a response")
+        others.answers_pings = False
+        wait_until(lambda: a.get("/v1/self")["isolated"], "the isolation")
+        for name in THREE:
+            others.fail(name)
+        others.join({"c": {}})
+
+        def is_dead_again():
+            self.assertTrue(a.get("/v1/self")["blind"])
+            return a.get("/v1/members/c")["state"] == "dead"
+        wait_until(is_dead_again, "the verdict")
+
+    def test_waits_for_the_members_of_its_snapshot_after_a_start_in_a_partition(self):
+        snapshot = "".join(f"alive: {name} {free_address()}\n" for name in THREE)
+        a = self.agent("a", "-snapshot=snap", "-retry-join", free_address(), "-retry-interval=1s",
+                       files={"snap": snapshot})
+        a.wait_for_line("Join failed", 3)
+        self.stand_ins(a, {"b": {}})
+        wait_until(lambda: samples(scrape(a))["gossipod_acks_received_total"], "a response")
+        self.assert_isolated(a)
+        a.wait_for_answer("/readyz")  # although two hosts never return
+
     def survivor_of(self, names):
         a, others = self.cluster(names)
         for each in others:

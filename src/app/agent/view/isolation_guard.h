@@ -23,8 +23,8 @@ class IsolationGuard {
   void on_seed_answered() {
     if (peak_alive_ < min_peers) until_.reset();
   }
-  // See HostTable for the counts. `second_hand`: a member on this host may have reported the hosts,
-  // so only on_response() proves contact.
+  // See HostTable for the counts. `second_hand`: the hosts may be known from gossip alone, so only
+  // on_response() proves contact.
   void on_members(Time now, std::size_t alive, std::size_t lost, bool graceful_leave,
                   bool second_hand = false) {
     peak_alive_ = std::max(peak_alive_, alive);

@@ -29,7 +29,8 @@ class ReturnWait {
   }
 
  private:
-  static constexpr int intervals_max = 3;  // allows for two lost pings or connection attempts
+  // A node detects isolation after four, so a momentary contact exposes no incomplete list.
+  static constexpr int intervals_max = 5;
 
   Duration interval_;
   Time earliest_end_{};

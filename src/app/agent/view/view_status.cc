@@ -27,6 +27,7 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       in_start_join_{!settings.start_join.empty()},
       awaits_seed_{in_start_join_ || !settings.retry_join.empty()} {
   std::erase_if(snapshot_hosts_, [this](const Endpoint& peer) { return hosts_.is_local(peer); });
+  unseen_.insert(snapshot_hosts_.begin(), snapshot_hosts_.end());
   for (const auto* seeds : {&settings.start_join, &settings.retry_join}) {
     for (const std::string& seed : split_seed_lists(*seeds)) {
       const auto parts = parse_host_port(seed);
@@ -34,8 +35,7 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       if (!address || !hosts_.is_local(*address)) seeds_are_local_ = false;
     }
   }
-  if (awaits_seed_ || !snapshot_hosts_.empty())
-    guard_.expect_peers(std::chrono::steady_clock::now());
+  if (awaits_seed_ || !snapshot_hosts_.empty()) guard_.expect_peers(started_at_);
   update();
 }
 
@@ -65,6 +65,7 @@ void ViewStatus::on_member(const Event& event) {
   last_was_announced_ =
       member.state == MemberState::left || (is_dead && event.by == failure_reporter(member.name));
   hosts_.update(member, last_was_announced_);
+  if (member.state == MemberState::alive) unseen_.erase(member.endpoint);
   if (member.name == config_.name) return update();
   if (hosts_.is_local(member.endpoint, member.metadata)) {
     if (seeds_are_local_) awaits_seed_ = false;
@@ -94,26 +95,36 @@ void ViewStatus::on_contact(bool cut_off) {
   update();
 }
 
+// After a partition, or deaths that members on this host have confirmed, hosts return one by one.
+bool ViewStatus::awaits_returns(IsolationGuard::Time now) {
+  // A name conflict proves that another host responds.
+  if (!starting_ || node_.name_in_use()) unseen_.clear();
+  // A start is not delayed if a host responds at once, because a snapshot keeps failed members.
+  const bool returns_slowly =
+      starting_ ? !unseen_.empty() && now > started_at_ + config_.probing_interval
+                : was_cut_off_ || (hosts_.has_local_peers() && hosts_.lost_hosts() > 0);
+  const auto limit = guard_.until(now);
+  if (limit && returns_slowly) return_wait_.restart(now, *limit);
+  return return_wait_.continues(now, !unseen_.empty() || hosts_.has_missing_members());
+}
+
 void ViewStatus::update() {
   const auto now = std::chrono::steady_clock::now();
   // A join adds many members at once. Stay isolated until the events of all have arrived.
   if (!guard_.until(now) || hosts_.live_members() + 1 >= node_.node().members().size()) {
     // At the start, the gossip of a local member may arrive before that member is known.
-    const bool second_hand = starting_ || hosts_.has_local_peers();
+    // An isolated node may still receive gossip from a host that it cannot reach.
+    const bool second_hand = starting_ || hosts_.has_local_peers() || node_.node().isolated();
     guard_.on_members(now, hosts_.live_hosts(), hosts_.lost_hosts(), last_was_announced_,
                       second_hand);
     if (!awaits_seed_ && snapshot_hosts_.empty()) guard_.on_seed_answered();
     if (guard_.misses_peers() && second_hand && hosts_.live_hosts() > 0) contact_.start();
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
-  // After a partition, or deaths that members on this host have confirmed, hosts return one by one.
-  const bool returns_slowly = was_cut_off_ || (hosts_.has_local_peers() && hosts_.lost_hosts() > 0);
-  const auto limit = guard_.until(now);
-  if (limit && !starting_ && returns_slowly) return_wait_.restart(now, *limit);
-  const bool awaits_returns = return_wait_.continues(now, hosts_.has_missing_members());
+  const bool settling = awaits_returns(now);
   View view{.name_in_use = node_.name_in_use(),
-            .isolated = limit || awaits_returns,
-            .alone = guard_.misses_peers() || awaits_returns,
+            .isolated = guard_.until(now) || settling,
+            .alone = guard_.misses_peers() || settling,
             .in_doubt = contact_.state() == ContactTest::State::testing};
   starting_ = starting_ && view.isolated;
   was_cut_off_ = was_cut_off_ && view.isolated;

@@ -10,7 +10,9 @@
 
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
+#include <chrono>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "app/agent/config/settings.h"
@@ -36,6 +38,7 @@ class ViewStatus {
  private:
   void on_member(const Event& event);
   void on_contact(bool cut_off);
+  [[nodiscard]] bool awaits_returns(IsolationGuard::Time now);
   void update();
 
   const Serf& node_;
@@ -48,6 +51,8 @@ class ViewStatus {
   asio::steady_timer timer_;
   std::optional<View> view_;
   std::vector<Endpoint> snapshot_hosts_;  // members of the snapshot on other hosts
+  std::set<Endpoint> unseen_;             // those of them that have not been alive since the start
+  const IsolationGuard::Time started_at_ = std::chrono::steady_clock::now();
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;

@@ -28,11 +28,11 @@ TEST(ReturnWait, EndsWithTheLastReturnAndIgnoresLaterFailures) {
   EXPECT_FALSE(wait.continues(start + 1700ms, true));
 }
 
-TEST(ReturnWait, LastsThreeIntervalsIfAMemberNeverReturns) {
+TEST(ReturnWait, LastsFiveIntervalsIfAMemberNeverReturns) {
   ReturnWait wait{1s};
   wait.restart(start, start + 10min);
-  EXPECT_TRUE(wait.continues(start + 2999ms, true));
-  EXPECT_FALSE(wait.continues(start + 3s, true));
+  EXPECT_TRUE(wait.continues(start + 4999ms, true));
+  EXPECT_FALSE(wait.continues(start + 5s, true));
 }
 
 TEST(ReturnWait, EndsAtTheLimitOfTheIsolation) {
