@@ -194,6 +194,24 @@ class Isolation(IsolatedStateCase):
             return a.get("/v1/members/c")["state"] == "dead"
         wait_until(is_dead_again, "the verdict")
 
+    def test_brief_contacts_do_not_extend_blind_max(self):
+        a = self.agent("a", "-blind-max=7s")
+        others = self.stand_ins(a, THREE)
+        wait_until(lambda: samples(scrape(a))["gossipod_acks_received_total"], "a response")
+        others.answers_pings = False
+        a.wait_for_answer("/readyz", 503)
+        others.fail("b")
+        contacts = []
+
+        def has_ended():
+            status = a.get("/v1/self")
+            if status["isolated"] and not others.answers_pings:
+                contacts.append(status)
+                self.assertLess(len(contacts), 5)
+            others.answers_pings = status["isolated"]
+            return not status["blind"]
+        wait_until(has_ended, "the end of the blindness")
+
     def test_waits_for_the_members_of_its_snapshot_after_a_start_in_a_partition(self):
         snapshot = "".join(f"alive: {name} {free_address()}\n" for name in THREE)
         a = self.agent("a", "-snapshot=snap", "-retry-join", free_address(), "-retry-interval=1s",

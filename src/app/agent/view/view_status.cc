@@ -27,7 +27,8 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       in_start_join_{!settings.start_join.empty()},
       awaits_seed_{in_start_join_ || !settings.retry_join.empty()} {
   std::erase_if(snapshot_hosts_, [this](const Endpoint& peer) { return hosts_.is_local(peer); });
-  unseen_.insert(snapshot_hosts_.begin(), snapshot_hosts_.end());
+  const auto now = std::chrono::steady_clock::now();
+  awaited_.expect(snapshot_hosts_, now + config.probing_interval);
   for (const auto* seeds : {&settings.start_join, &settings.retry_join}) {
     for (const std::string& seed : split_seed_lists(*seeds)) {
       const auto parts = parse_host_port(seed);
@@ -35,7 +36,7 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
       if (!address || !hosts_.is_local(*address)) seeds_are_local_ = false;
     }
   }
-  if (awaits_seed_ || !snapshot_hosts_.empty()) guard_.expect_peers(started_at_);
+  if (awaits_seed_ || !snapshot_hosts_.empty()) guard_.expect_peers(now);
   update();
 }
 
@@ -65,7 +66,7 @@ void ViewStatus::on_member(const Event& event) {
   last_was_announced_ =
       member.state == MemberState::left || (is_dead && event.by == failure_reporter(member.name));
   hosts_.update(member, last_was_announced_);
-  if (member.state == MemberState::alive) unseen_.erase(member.endpoint);
+  if (member.state == MemberState::alive) awaited_.on_alive(member.endpoint);
   if (member.name == config_.name) return update();
   if (hosts_.is_local(member.endpoint, member.metadata)) {
     if (seeds_are_local_) awaits_seed_ = false;
@@ -97,15 +98,15 @@ void ViewStatus::on_contact(bool cut_off) {
 
 // After a partition, or deaths that members on this host have confirmed, hosts return one by one.
 bool ViewStatus::awaits_returns(IsolationGuard::Time now) {
-  // A name conflict proves that another host responds.
-  if (!starting_ || node_.name_in_use()) unseen_.clear();
-  // A start is not delayed if a host responds at once, because a snapshot keeps failed members.
+  if (!starting_) awaited_.clear();
+  if (node_.name_in_use() || (hosts_.live_hosts() > 0 && !hosts_.has_local_peers()))
+    awaited_.on_response(now);
   const bool returns_slowly =
-      starting_ ? !unseen_.empty() && now > started_at_ + config_.probing_interval
+      starting_ ? awaited_.are_overdue(now)
                 : was_cut_off_ || (hosts_.has_local_peers() && hosts_.lost_hosts() > 0);
   const auto limit = guard_.until(now);
   if (limit && returns_slowly) return_wait_.restart(now, *limit);
-  return return_wait_.continues(now, !unseen_.empty() || hosts_.has_missing_members());
+  return return_wait_.continues(now, awaited_.are_overdue(now) || hosts_.has_missing_members());
 }
 
 void ViewStatus::update() {
@@ -122,8 +123,11 @@ void ViewStatus::update() {
   }
   if (hosts_.live_hosts() == 0) contact_.stop();
   const bool settling = awaits_returns(now);
+  // A new isolation during the wait continues the period, and keeps its limit.
+  if (!guard_.until(now) && !settling) expires_at_.reset();
+  if (!expires_at_) expires_at_ = guard_.until(now);
   View view{.name_in_use = node_.name_in_use(),
-            .isolated = guard_.until(now) || settling,
+            .isolated = expires_at_ > now,
             .alone = guard_.misses_peers() || settling,
             .in_doubt = contact_.state() == ContactTest::State::testing};
   starting_ = starting_ && view.isolated;

@@ -10,12 +10,11 @@
 
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
-#include <chrono>
 #include <optional>
-#include <set>
 #include <vector>
 
 #include "app/agent/config/settings.h"
+#include "app/agent/view/awaited_peers.h"
 #include "app/agent/view/contact_test.h"
 #include "app/agent/view/host_table.h"
 #include "app/agent/view/isolation_guard.h"
@@ -51,8 +50,8 @@ class ViewStatus {
   asio::steady_timer timer_;
   std::optional<View> view_;
   std::vector<Endpoint> snapshot_hosts_;  // members of the snapshot on other hosts
-  std::set<Endpoint> unseen_;             // those of them that have not been alive since the start
-  const IsolationGuard::Time started_at_ = std::chrono::steady_clock::now();
+  AwaitedPeers awaited_;
+  std::optional<IsolationGuard::Time> expires_at_;  // of the current isolated period
   bool in_start_join_;
   bool awaits_seed_;
   bool seeds_are_local_ = true;

@@ -3,6 +3,9 @@
 
 #include <gtest/gtest.h>
 
+#include <array>
+
+#include "app/agent/view/awaited_peers.h"
 #include "app/agent/view/host_table.h"
 
 namespace gossipod::app::agent {
@@ -40,6 +43,22 @@ TEST(ReturnWait, EndsAtTheLimitOfTheIsolation) {
   wait.restart(start, start + 100ms);
   EXPECT_TRUE(wait.continues(start + 99ms, true));
   EXPECT_FALSE(wait.continues(start + 100ms, true));
+}
+
+TEST(AwaitedPeers, OnlyAPromptResponseEndsTheWaitForAbsentOnes) {
+  const std::array peers{*Endpoint::from_ip("10.0.0.2", 1), *Endpoint::from_ip("10.0.0.3", 1)};
+  AwaitedPeers awaited;
+  awaited.expect(peers, start + 1s);
+  EXPECT_FALSE(awaited.are_overdue(start + 1s));
+  awaited.on_response(start + 1s);
+  EXPECT_FALSE(awaited.are_overdue(start + 2s));
+
+  awaited.expect(peers, start + 1s);
+  awaited.on_response(start + 2s);
+  awaited.on_alive(peers[0]);
+  EXPECT_TRUE(awaited.are_overdue(start + 2s));
+  awaited.on_alive(peers[1]);
+  EXPECT_FALSE(awaited.are_overdue(start + 2s));
 }
 
 TEST(HostTable, MissesSuspectAndDeadMembersOfOtherHosts) {
