@@ -14,6 +14,7 @@
 #include <gossipod/serf/types.h>
 
 #include <functional>
+#include <map>
 #include <memory>
 #include <optional>
 #include <span>
@@ -95,7 +96,8 @@ class GOSSIPOD_EXPORT Serf {
   // The same, but the snapshot keeps its members, so that the next start rejoins them.
   Result<void> leave_for_restart(Duration longest);
   // Marks a failed member as left on all members. With `prune` it is also removed at once. A live
-  // member refutes this and stays in the cluster. Errors: timed_out.
+  // member refutes this and stays in the cluster. Also removes one of snapshot_peers(). Errors:
+  // timed_out.
   Result<void> force_leave(std::string_view member, bool prune = false);
   // Stops without notifying peers. The snapshot and keyring files are written before it returns.
   void stop();
@@ -107,8 +109,8 @@ class GOSSIPOD_EXPORT Serf {
   [[nodiscard]] bool name_in_use() const;
   // True until a member of the snapshot has responded, or each has been tried once.
   [[nodiscard]] bool rejoining() const;
-  // The other members that the snapshot listed at the start.
-  [[nodiscard]] std::vector<Endpoint> snapshot_peers() const;
+  // The other members that the snapshot listed at the start, unless they have left or were removed.
+  [[nodiscard]] std::map<std::string, Endpoint> snapshot_peers() const;
 
   // These return copies taken between two event-loop iterations, or empty values after stop().
   [[nodiscard]] std::vector<serf::Member> members() const;  // sorted; includes failed and left

@@ -137,6 +137,8 @@ void Context::drop(std::string_view what, std::string_view reason) {
 
 void Context::record(std::string_view name, const Endpoint& at, Status status) {
   if (!leaving) snapshot_lines += Snapshot::line(name, at, status);
+  if (status == Status::alive || status == Status::failed) return;
+  if (snapshot_peers.erase(std::string{name}) > 0) removed_peers.emplace_back(name);
 }
 
 void Context::record(Snapshot::Clock clock, LamportTime used) {

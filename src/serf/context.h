@@ -9,6 +9,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "base/reporter.h"
 #include "base/rng.h"
@@ -79,6 +80,9 @@ class Context {
   BroadcastQueue own_leave_queue;  // so that other intents cannot hold this node's leave back
   BroadcastQueue intent_queue, internal_queue, query_queue, event_queue;
   std::string snapshot_lines;
+  // The other members that the snapshot listed at the start, and still lists.
+  std::map<std::string, Endpoint> snapshot_peers;
+  std::vector<std::string> removed_peers;        // from `snapshot_peers`
   TimePoint last_message_at = TimePoint::min();  // the last event or query, sent or received
   bool has_new_broadcast = false;                // queued since the node last polled
   bool merged = false;                           // true once any remote state was merged

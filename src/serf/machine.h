@@ -83,6 +83,13 @@ class Machine final : private swim::Delegate {
   // --- Inspection
   [[nodiscard]] const Roster& roster() const { return roster_; }
   [[nodiscard]] const Rejoin& rejoin() const { return rejoin_; }
+  [[nodiscard]] const std::map<std::string, Endpoint>& snapshot_peers() const {
+    return context_.snapshot_peers;
+  }
+  // The names that were removed from snapshot_peers() since the last call.
+  [[nodiscard]] std::vector<std::string> take_removed_peers() {
+    return std::exchange(context_.removed_peers, {});
+  }
   [[nodiscard]] std::optional<Coordinate> coordinate(std::string_view member) const;
   [[nodiscard]] Stats stats() const;
   [[nodiscard]] swim::Delegate& delegate() { return *this; }

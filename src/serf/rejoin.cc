@@ -17,6 +17,7 @@ void Rejoin::begin(const Snapshot& snapshot) {
     context_.rng.shuffle(std::span{candidates_}.subspan(first));
   }
   if (candidates_.empty()) return;
+  for (const Candidate& one : candidates_) context_.snapshot_peers.emplace(one.name, one.endpoint);
   context_.reporter.tell(context_.now, Fact::Level::debug, Fact::Id::serf_rejoining,
                          {{"members", std::uint64_t{candidates_.size()}}});
   const std::size_t retried = std::min(candidates_.size(), limits::lost_members_max);
@@ -25,12 +26,6 @@ void Rejoin::begin(const Snapshot& snapshot) {
   }
   context_.call_in(context_.config.reconnect_timeout, [this] { forget(); });
   try_next();
-}
-
-std::vector<Endpoint> Rejoin::endpoints() const {
-  std::vector<Endpoint> all(candidates_.size());
-  std::ranges::transform(candidates_, all.begin(), &Candidate::endpoint);
-  return all;
 }
 
 void Rejoin::try_next() {

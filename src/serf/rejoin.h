@@ -18,7 +18,6 @@ class Rejoin {
 
   void begin(const Snapshot& snapshot);
   [[nodiscard]] bool in_progress() const { return !joined_ && failed_ < candidates_.size(); }
-  [[nodiscard]] std::vector<Endpoint> endpoints() const;
 
  private:
   static constexpr Duration attempt_delay =

@@ -90,7 +90,9 @@ bool Roster::keep_early(std::string_view name, LamportTime ltime, bool leave) {
   }
   early_[std::string{name}] = {ltime, leave, context_.now};
   sweep_at_ = std::min(sweep_at_, context_.now + intent_lifetime);
-  if (leave) context_.node.stop_looking_for(name);  // it may be in the snapshot
+  if (leave) context_.node.stop_looking_for(name);
+  if (leave && context_.snapshot_peers.contains(std::string{name}))
+    context_.record(name, {}, Status::none);
   return true;
 }
 

@@ -42,7 +42,7 @@ int run_force_leave(Invocation& invocation) {
     return fail("Error force leaving", done.error());
   if (before && std::ranges::count(before->members, request.node, &rpc::MemberRecord::name) == 0) {
     print_warning(
-        fmt::format("the agent knows no member named '{}'; see gossipod members", request.node));
+        fmt::format("the agent lists no member named '{}'; see gossipod members", request.node));
   }
   return 0;
 }

@@ -116,7 +116,9 @@ bool Serf::is_running() const { return node().is_running(); }
 bool Serf::isolated() const { return node().isolated(); }
 bool Serf::name_in_use() const { return impl_->core().name_in_use(); }
 bool Serf::rejoining() const { return impl_->core().rejoining(); }
-std::vector<Endpoint> Serf::snapshot_peers() const { return impl_->core().snapshot_peers(); }
+std::map<std::string, Endpoint> Serf::snapshot_peers() const {
+  return impl_->core().snapshot_peers();
+}
 
 // --- Queries of local state
 

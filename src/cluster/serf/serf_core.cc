@@ -66,7 +66,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
   machine_->pass_other_messages();
-  snapshot_peers_ = machine_->rejoin().endpoints();
+  snapshot_peers_ = machine_->snapshot_peers();
   rejoining_ = machine_->rejoin().in_progress();
   if (handler_ != nullptr) {
     runner_ = std::make_shared<SerfHandlerRunner>(std::move(handler_), events_, core.executor(loop),
@@ -191,7 +191,7 @@ void SerfCore::leave(const PendingPointer<void>& pending, bool for_restart) {
 }
 
 void SerfCore::remove(const PendingPointer<void>& pending, const std::string& member) {
-  if (command()->roster().find(member) == nullptr) {
+  if (command()->roster().find(member) == nullptr && !machine_->snapshot_peers().contains(member)) {
     return pending->complete(Error{Errc::unknown_member, member, "no member has that name"});
   }
   machine_->force_leave(member, false, completion(pending));
@@ -231,6 +231,10 @@ std::optional<swim::Event> SerfCore::poll_event() {
 void SerfCore::publish() {
   name_in_use_ = machine_->node().name_in_use();
   rejoining_ = machine_->rejoin().in_progress();
+  for (const std::string& name : machine_->take_removed_peers()) {
+    const std::scoped_lock lock{snapshot_peers_mutex_};
+    snapshot_peers_.erase(name);
+  }
   for (serf::KeyOrder& order : machine_->keys().take_orders()) take_key_order(std::move(order));
   deliver_events();
   if (!outcomes_.empty()) engine_->flush();

@@ -9,7 +9,9 @@
 #include <atomic>
 #include <deque>
 #include <functional>
+#include <map>
 #include <memory>
+#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
@@ -34,7 +36,10 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   void start_handler(Serf& node) { runner_->start(node); }
   [[nodiscard]] bool name_in_use() const { return name_in_use_; }
   [[nodiscard]] bool rejoining() const { return rejoining_; }
-  [[nodiscard]] const std::vector<Endpoint>& snapshot_peers() const { return snapshot_peers_; }
+  [[nodiscard]] std::map<std::string, Endpoint> snapshot_peers() const {
+    const std::scoped_lock lock{snapshot_peers_mutex_};
+    return snapshot_peers_;
+  }
 
   // Null after close().
   [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
@@ -127,8 +132,9 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   SharedLoop* loop_ = nullptr;
   std::unique_ptr<serf::Machine> machine_;
   std::vector<std::function<void()>> outcomes_;
-  std::deque<KeyTask> key_orders_;        // the first one is running
-  std::vector<Endpoint> snapshot_peers_;  // constant after open()
+  std::deque<KeyTask> key_orders_;  // the first one is running
+  mutable std::mutex snapshot_peers_mutex_;
+  std::map<std::string, Endpoint> snapshot_peers_;  // only the event loop changes it
   std::atomic<bool> name_in_use_ = false;
   std::atomic<bool> rejoining_ = false;
   StateFiles::Loaded loaded_;

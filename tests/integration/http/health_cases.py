@@ -82,6 +82,17 @@ class IsolatedState(IsolatedStateCase):
         a.wait_for_answer("/readyz")
         self.assert_not_isolated(a)
 
+    def test_until_the_members_of_the_snapshot_are_removed(self):
+        snapshot = "".join(f"alive: {name} {free_address()}\n" for name in THREE)
+        a = self.agent("a", "-snapshot=snap", files={"snap": snapshot})
+        a.ask("force-leave", "b")
+        self.assertEqual(a.call("DELETE", "/v1/members/c").status, 204)
+        self.assertEqual(a.call("DELETE", "/v1/members/c").status, 404)
+        self.assert_isolated(a)
+        a.ask("force-leave", "-prune", "d")
+        a.wait_for_answer("/readyz")
+        self.assert_not_isolated(a)
+
     def test_not_if_it_was_alone_before(self):
         own = free_address()
         self.assert_not_isolated(self.agent("a", "-snapshot=snap", address=own,

@@ -124,6 +124,21 @@ TEST_F(SerfSnapshot, FailedMembersAreRetriedAfterARestartUntilTheTimeout) {
   EXPECT_FALSE(on_disk().members.contains("n2"));
 }
 
+TEST_F(SerfSnapshot, ForceLeaveRemovesAMemberThatOnlyTheSnapshotLists) {
+  start_three();
+  nodes.clear();
+  start(3);
+  EXPECT_EQ(n(3).snapshot_peers().size(), 2U);
+  EXPECT_TRUE(n(3).force_leave("n1"));
+  EXPECT_EQ(n(3).snapshot_peers().size(), 1U);
+  EXPECT_TRUE(n(3).node().remove("n2"));
+  EXPECT_TRUE(n(3).snapshot_peers().empty());
+  EXPECT_FALSE(n(3).node().remove("n2"));
+  n(3).stop();
+  EXPECT_FALSE(on_disk().members.contains("n1"));
+  EXPECT_FALSE(on_disk().members.contains("n2"));
+}
+
 TEST_F(SerfSnapshot, IsCompacted) {
   options.snapshot_path = path;
   start(1);

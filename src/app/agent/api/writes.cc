@@ -38,7 +38,8 @@ void delete_member(const Call& call) {
   const std::string prune = call.query.empty() ? "false" : call.query.back().second;
   if (prune != "true" && prune != "false")
     return call.reply(http::problem(400, "bad_query", "prune must be true or false", "prune"));
-  if (call.context.directory.find(call.name) == nullptr)
+  if (call.context.directory.find(call.name) == nullptr &&
+      !call.context.node.snapshot_peers().contains(call.name))
     return call.reply(problem_of(unknown_member(call.name)));
   if (call.name == call.context.config.name)
     return call.reply(http::problem(422, "bad_value", "use POST /v1/leave for this agent"));

@@ -154,7 +154,8 @@ void Session::handle(const ForceLeaveRequest& request) {
   context_.log.info(
       (request.prune ? "agent: Force leaving node (prune): " : "agent: Force leaving node: ") +
       request.node);
-  if (!knows_member(context_.node, request.node)) {
+  if (!knows_member(context_.node, request.node) &&
+      !context_.node.snapshot_peers().contains(request.node)) {
     context_.log.warn("agent: no known member is named " + request.node);
   }
   SerfAsync::force_leave(context_.node, request.node, request.prune, {},

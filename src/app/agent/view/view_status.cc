@@ -1,6 +1,7 @@
 #include "app/agent/view/view_status.h"
 
 #include <chrono>
+#include <set>
 #include <utility>
 
 #include "app/net/on_io.h"
@@ -23,10 +24,11 @@ ViewStatus::ViewStatus(asio::io_context& io, const Serf& node, const Config& con
                  on_contact(state == ContactTest::State::cut_off);
                }},
       timer_{io},
-      snapshot_hosts_{node.snapshot_peers()},
       in_start_join_{!settings.start_join.empty()},
       awaits_seed_{in_start_join_ || !settings.retry_join.empty()} {
-  std::erase_if(snapshot_hosts_, [this](const Endpoint& peer) { return hosts_.is_local(peer); });
+  for (const auto& [name, peer] : node.snapshot_peers()) {
+    if (!hosts_.is_local(peer)) snapshot_hosts_.push_back(peer);
+  }
   const auto now = std::chrono::steady_clock::now();
   awaited_.expect(snapshot_hosts_, now + config.probing_interval);
   for (const auto* seeds : {&settings.start_join, &settings.retry_join}) {
@@ -96,6 +98,17 @@ void ViewStatus::on_contact(bool cut_off) {
   update();
 }
 
+// There are no events for members that only the snapshot lists.
+void ViewStatus::drop_removed_snapshot_hosts() {
+  if (snapshot_hosts_.empty() || !(starting_ || guard_.misses_peers())) return;
+  std::set<Endpoint> listed;
+  for (const auto& [name, peer] : node_.snapshot_peers()) listed.insert(peer);
+  for (const Endpoint& peer : snapshot_hosts_) {
+    if (!listed.contains(peer)) awaited_.on_removed(peer);
+  }
+  std::erase_if(snapshot_hosts_, [&](const Endpoint& peer) { return !listed.contains(peer); });
+}
+
 // After a partition, or deaths that members on this host have confirmed, hosts return one by one.
 bool ViewStatus::awaits_returns(IsolationGuard::Time now) {
   if (!starting_) awaited_.clear();
@@ -138,8 +151,10 @@ void ViewStatus::update() {
       starting_ && (awaits_seed_ || node_.rejoining() || node_.node().members().size() > 1);
   view.joined = !view.name_in_use && !in_start_join_ && !waits;
   // The node has no events for the progress of a join.
-  call_after(timer_, std::chrono::milliseconds{view.joined && !view.isolated ? 2000 : 100},
-             [this] { update(); });
+  call_after(timer_, std::chrono::milliseconds{view.joined && !view.isolated ? 2000 : 100}, [this] {
+    drop_removed_snapshot_hosts();
+    update();
+  });
   if (std::exchange(view_, view) != view) on_change_(view);
 }
 

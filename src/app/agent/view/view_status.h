@@ -38,6 +38,7 @@ class ViewStatus {
   void on_member(const Event& event);
   void on_contact(bool cut_off);
   [[nodiscard]] bool awaits_returns(IsolationGuard::Time now);
+  void drop_removed_snapshot_hosts();
   void update();
 
   const Serf& node_;
