@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG 2e3ed9f6c24e3b77eed1dbbbc56cb636a390376b)
+    GIT_TAG 3baa8abeb68106c20dc1c4cbae91ca68d51dd70f)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.16 REQUIRED)
