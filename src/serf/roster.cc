@@ -102,7 +102,9 @@ bool Roster::take(const JoinIntent& intent) {
   if (row == nullptr) return keep_early(intent.node, intent.ltime, false);
   if (intent.ltime <= row->ltime) return false;
   row->ltime = intent.ltime;
-  if (row->member.status == Status::leaving) set_status(*row, Status::alive);
+  if (row->member.status != Status::leaving) return true;
+  set_status(*row, Status::alive);
+  context_.record(intent.node, row->member.endpoint, Status::alive);  // see announce_leave
   return true;
 }
 
@@ -145,7 +147,10 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   const bool present = row != nullptr && is_present(row->member.status);
   const LeaveIntent intent{clock_.time(), name, prune && !present};
   const bool is_new = take(intent);
-  if (prune && present && name != context_.config.name) row->prune = Prune::everywhere;
+  if (present && name != context_.config.name) {
+    if (prune) row->prune = Prune::everywhere;
+    context_.record(name, {}, Status::none);  // in case this node restarts before the verdict
+  }
   if (!is_new || context_.node.live_peers(1).empty()) return done({});
   context_.originate(
       name == context_.config.name ? context_.own_leave_queue : context_.intent_queue,

@@ -139,6 +139,25 @@ TEST_F(SerfSnapshot, ForceLeaveRemovesAMemberThatOnlyTheSnapshotLists) {
   EXPECT_FALSE(on_disk().members.contains("n2"));
 }
 
+TEST_F(SerfSnapshot, ForceLeaveIsStoredBeforeTheFailureIsDetected) {
+  start_three();
+  n(1).stop();
+  n(2).stop();
+  static_cast<void>(n(3).force_leave_within("n1", false, 1ms));  // nobody hears it
+  ASSERT_EQ(seen(3, 1).status, Status::leaving);
+  n(3).stop();
+  EXPECT_FALSE(on_disk().members.contains("n1"));
+  EXPECT_TRUE(on_disk().members.contains("n2"));
+}
+
+TEST_F(SerfSnapshot, KeepsAMemberThatRefutesAForceLeave) {
+  start_three();
+  EXPECT_TRUE(n(3).force_leave("n1"));
+  pass(5s);
+  n(3).stop();
+  EXPECT_TRUE(on_disk().members.contains("n1"));
+}
+
 TEST_F(SerfSnapshot, IsCompacted) {
   options.snapshot_path = path;
   start(1);
