@@ -19,6 +19,7 @@
 
 #include "integration/cluster/child.h"
 #include "integration/cluster/world.h"
+#include "support/fork_safety.h"
 
 namespace gossipod {
 namespace {
@@ -127,7 +128,7 @@ TEST(Fork, NoLockIsWaitedForThatSomebodyHadAtThatMoment) {
     busy.emplace_back([&] {
       while (!over) {
         EXPECT_EQ(a->members().size(), 1u);
-        static_cast<void>(a->broadcast("x"));
+        if (test::allocator_is_fork_safe) static_cast<void>(a->broadcast("x"));
         static_cast<void>(a->next_event());
       }
     });

@@ -12,6 +12,7 @@
 #include <string>
 #include <thread>
 
+#include "support/fork_safety.h"
 #include "unit/capi/world.h"
 
 namespace gossipod::test {
@@ -122,7 +123,7 @@ TEST(CFork, TheChildDoesNotWaitForInheritedLocks) {
   std::atomic<bool> over{false};
   std::thread busy{[&] {
     while (!over) {
-      gossipod_begin_ping(node.get(), "nobody", 6, 1);
+      if (allocator_is_fork_safe) gossipod_begin_ping(node.get(), "nobody", 6, 1);
       while (const Own<gossipod_done> done{gossipod_next_done(node.get())}) {
       }
     }
