@@ -96,8 +96,8 @@ class GOSSIPOD_EXPORT Serf {
   // The same, but the snapshot keeps its members, so that the next start rejoins them.
   Result<void> leave_for_restart(Duration longest);
   // Marks a failed member as left on all members. With `prune` it is also removed at once. A live
-  // member refutes this and stays in the cluster. Also removes one of snapshot_peers(). Errors:
-  // timed_out.
+  // member refutes this and stays in the cluster. A member that only the snapshot lists is removed
+  // from the snapshot. Errors: timed_out.
   Result<void> force_leave(std::string_view member, bool prune = false);
   // Stops without notifying peers. The snapshot and keyring files are written before it returns.
   void stop();

@@ -23,8 +23,7 @@ class AwaitedPeers {
   void on_response(Time now) {
     if (now <= deadline_) clear();
   }
-  void on_alive(const Endpoint& peer) { peers_.erase(peer); }
-  void on_removed(const Endpoint& peer) { peers_.erase(peer); }
+  void erase(const Endpoint& peer) { peers_.erase(peer); }
   void clear() { peers_.clear(); }
 
   [[nodiscard]] bool are_overdue(Time now) const { return !peers_.empty() && now > deadline_; }

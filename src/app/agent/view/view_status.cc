@@ -68,7 +68,7 @@ void ViewStatus::on_member(const Event& event) {
   last_was_announced_ =
       member.state == MemberState::left || (is_dead && event.by == failure_reporter(member.name));
   hosts_.update(member, last_was_announced_);
-  if (member.state == MemberState::alive) awaited_.on_alive(member.endpoint);
+  if (member.state == MemberState::alive) awaited_.erase(member.endpoint);
   if (member.name == config_.name) return update();
   if (hosts_.is_local(member.endpoint, member.metadata)) {
     if (seeds_are_local_) awaits_seed_ = false;
@@ -104,7 +104,7 @@ void ViewStatus::drop_removed_snapshot_hosts() {
   std::set<Endpoint> listed;
   for (const auto& [name, peer] : node_.snapshot_peers()) listed.insert(peer);
   for (const Endpoint& peer : snapshot_hosts_) {
-    if (!listed.contains(peer)) awaited_.on_removed(peer);
+    if (!listed.contains(peer)) awaited_.erase(peer);
   }
   std::erase_if(snapshot_hosts_, [&](const Endpoint& peer) { return !listed.contains(peer); });
 }

@@ -55,9 +55,9 @@ TEST(AwaitedPeers, OnlyAPromptResponseEndsTheWaitForAbsentOnes) {
 
   awaited.expect(peers, start + 1s);
   awaited.on_response(start + 2s);
-  awaited.on_alive(peers[0]);
+  awaited.erase(peers[0]);
   EXPECT_TRUE(awaited.are_overdue(start + 2s));
-  awaited.on_alive(peers[1]);
+  awaited.erase(peers[1]);
   EXPECT_FALSE(awaited.are_overdue(start + 2s));
 }
 
