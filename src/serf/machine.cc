@@ -76,6 +76,7 @@ Result<Config> configure(Config config, const Options& options) {
 Machine::Machine(const Config& config, const Options& options, const Snapshot& snapshot,
                  const swim::NodeContext& given, TimePoint now)
     : vetoes_{given.delegate},
+      starts_after_leave_{snapshot.left},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
       events_{context_, event_broadcaster_, snapshot},
@@ -160,11 +161,12 @@ void Machine::on_node_event(swim::Event event) {
   node_events_.push(std::move(event));
 }
 
+// After a leave it also waits for the call of join, because members still gossip to its address.
 bool Machine::awaits_first_join() const {
   const auto skips_old = [](const Joining& one) {
     return one.skip != UserEvents::Skip::nothing && one.running();
   };
-  return !context_.merged && std::ranges::any_of(joins_, skips_old);
+  return !context_.merged && (starts_after_leave_ || std::ranges::any_of(joins_, skips_old));
 }
 
 void Machine::on_message(const swim::Event& event) {

@@ -29,8 +29,10 @@ bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
   const auto address = parse_host_port(text.substr(space + 1));
   if (!address || !address->port) return false;
   const auto endpoint = Endpoint::from_ip(address->host, *address->port);
-  if (endpoint) snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
-  return endpoint.has_value();
+  if (!endpoint) return false;
+  snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
+  snapshot.left = false;
+  return true;
 }
 
 bool read_time(LamportTime& time, std::string_view text) {
@@ -53,7 +55,8 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
     return true;
   }
   if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(obsolete_prefix);
-  if (!snapshot.rejoin_after_leave) snapshot.members.clear();
+  snapshot.left = !snapshot.rejoin_after_leave;
+  if (snapshot.left) snapshot.members.clear();
   return true;
 }
 

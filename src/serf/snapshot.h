@@ -37,6 +37,7 @@ struct Snapshot {
   bool rejoin_after_leave = false;
   std::map<std::string, Known> members{};
   LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last values used
+  bool left = false;  // a leave has cleared the members, and none was added since
 };
 
 }  // namespace gossipod::serf

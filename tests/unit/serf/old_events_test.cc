@@ -211,6 +211,36 @@ void receive_through_serf(LoneMachine& lone, const M& sent, wire::MessageIndex i
   lone.receive_bytes(as_bytes(message));
 }
 
+Snapshot snapshot_of(std::string_view lines) {
+  Snapshot snapshot;
+  snapshot.replay(lines);
+  return snapshot;
+}
+
+// Serf runs events while it leaves, and does not record them.
+TEST(SerfAges, AfterALeaveOldGossipDoesNotOvertakeTheCallOfJoin) {
+  for (const char* lines : {"alive: b 127.0.0.2:7946\nevent-clock: 3\nleave\n", "leave\n"}) {
+    LoneMachine lone{{}, snapshot_of(lines)};
+    EXPECT_FALSE(lone.receive(UserEvent{7, "old"})) << lines;
+    EXPECT_TRUE(lone.machine.begin_join(false, [] { return true; }));
+    lone.machine.delegate().merge_remote_state(as_bytes(encode(State{.event_time = 8})), true);
+    lone.machine.settle(lone.now, true);
+    EXPECT_FALSE(lone.receive(UserEvent{7, "old"})) << lines;
+    EXPECT_TRUE(lone.receive(UserEvent{8, "new"})) << lines;
+  }
+}
+
+TEST(SerfAges, AfterALeaveGossipCountsOnceAnotherMemberHasMadeContact) {
+  LoneMachine lone{{}, snapshot_of("event-clock: 3\nleave\n")};
+  lone.merge(as_bytes(encode(State{.event_time = 4})));
+  EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
+}
+
+TEST(SerfAges, AfterACrashGossipCountsAtOnceDespiteAnEarlierLeave) {
+  LoneMachine lone{{}, snapshot_of("event-clock: 3\nleave\nalive: b 127.0.0.2:7946\n")};
+  EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
+}
+
 TEST(SerfAges, CopiesThatSerfHasForwardedArriveIfTheirSenderIsUnreachable) {
   LoneMachine lone;
   lone.merge(as_bytes(encode(State{.event_time = 1})));
