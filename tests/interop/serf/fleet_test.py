@@ -57,7 +57,7 @@ class Load:
     def event(self, origin, members, number):
         origin.ask("event", "-coalesce=false", "tick", number, program=SERF)
         self.counts["events"] += 1
-        for host in members:
+        for host in [self.console, *members]:
             self.expected[host.name].add(number)
 
     def query(self, origin, members, _):
@@ -76,6 +76,11 @@ class Load:
         def missing():
             return self.expected[host.name] - set(host.read("events").split())
         wait_until(lambda: not missing(), lambda: f"{missing()} at {host.name}", PUSH_PULLS)
+
+    def wait_for_seed(self):
+        """Waits until the console, which is everyone's seed, has all events so far."""
+        with self.locks[self.event]:
+            self.wait_for_events(self.console)
 
     @contextlib.contextmanager
     def without(self, host):
@@ -101,16 +106,19 @@ class Fleet(unittest.TestCase):
                 done = at.ask("keys", action, key, program=SERF, check=False)
             self.assertEqual(0, done.returncode, done.stdout)
 
-    def replace(self, host, program, console):
+    def replace(self, host, program, load):
         if host.program == OURS:
-            host.signal(signal.SIGTERM)
+            self.assertEqual(0, host.stop(signal.SIGTERM))
         else:
             host.ask("leave")
-        self.assertEqual(0, host.wait())
+            self.assertEqual(0, host.wait())
+            # As in docs/migrating.md: Serf's snapshot omits the events that it ran while leaving,
+            # so only the seed can show the next process that they are old.
+            load.wait_for_seed()
         self.logged += host.output().count("EventMemberFailed")
         host.program = program
         host.start()
-        console.wait_for_status(host.name)
+        load.console.wait_for_status(host.name)
 
     def test_rolling_upgrade_and_rollback(self):
         console = self.agent("console")
@@ -131,7 +139,7 @@ class Fleet(unittest.TestCase):
                                 host.wait_for_status(other.name)
                             self.rotate(host, KEYS[rotation], KEYS[rotation + 1])
                         with load.without(host):
-                            self.replace(host, program, console)
+                            self.replace(host, program, load)
             finally:
                 load.finished.set()
         for sender in senders:
