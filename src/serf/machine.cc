@@ -161,12 +161,13 @@ void Machine::on_node_event(swim::Event event) {
   node_events_.push(std::move(event));
 }
 
-// After a leave it also waits for the call of join, because members still gossip to its address.
 bool Machine::awaits_first_join() const {
   const auto skips_old = [](const Joining& one) {
     return one.skip != UserEvents::Skip::nothing && one.running();
   };
-  return !context_.merged && (starts_after_leave_ || std::ranges::any_of(joins_, skips_old));
+  // Serf still gossips to a member that has left, so an old event can precede the call of join.
+  const bool is_still_out = starts_after_leave_ && roster_.size() == 1;
+  return !context_.merged && (is_still_out || std::ranges::any_of(joins_, skips_old));
 }
 
 void Machine::on_message(const swim::Event& event) {

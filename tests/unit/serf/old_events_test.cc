@@ -236,6 +236,13 @@ TEST(SerfAges, AfterALeaveGossipCountsOnceAnotherMemberHasMadeContact) {
   EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
 }
 
+// That member has missed the leave, so no exchange of state need follow soon.
+TEST(SerfAges, AfterALeaveGossipCountsOnceAMemberIsKnownByGossip) {
+  LoneMachine lone{{}, snapshot_of("event-clock: 3\nleave\n")};
+  lone.mark_alive("b", 2);
+  EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
+}
+
 TEST(SerfAges, AfterACrashGossipCountsAtOnceDespiteAnEarlierLeave) {
   LoneMachine lone{{}, snapshot_of("event-clock: 3\nleave\nalive: b 127.0.0.2:7946\n")};
   EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
