@@ -76,7 +76,8 @@ Result<Config> configure(Config config, const Options& options) {
 Machine::Machine(const Config& config, const Options& options, const Snapshot& snapshot,
                  const swim::NodeContext& given, TimePoint now)
     : vetoes_{given.delegate},
-      starts_after_leave_{snapshot.left},
+      restarts_alone_{snapshot.is_used() &&
+                      snapshot.members.size() == snapshot.members.count(config.name)},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
       events_{context_, event_broadcaster_, snapshot},
@@ -166,7 +167,7 @@ bool Machine::awaits_first_join() const {
     return one.skip != UserEvents::Skip::nothing && one.running();
   };
   // Serf still gossips to a member that has left, so an old event can precede the call of join.
-  const bool is_still_out = starts_after_leave_ && roster_.size() == 1;
+  const bool is_still_out = restarts_alone_ && roster_.size() == 1;
   return !context_.merged && (is_still_out || std::ranges::any_of(joins_, skips_old));
 }
 

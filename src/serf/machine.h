@@ -126,7 +126,7 @@ class Machine final : private swim::Delegate {
   [[nodiscard]] std::array<BroadcastQueue*, 5> queues();
 
   swim::Delegate* const vetoes_;  // may be null
-  const bool starts_after_leave_;
+  const bool restarts_alone_;     // its snapshot lists nobody else, as after a leave
   Context context_;
   Vivaldi vivaldi_{context_.rng};
   Roster roster_;

@@ -29,10 +29,8 @@ bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
   const auto address = parse_host_port(text.substr(space + 1));
   if (!address || !address->port) return false;
   const auto endpoint = Endpoint::from_ip(address->host, *address->port);
-  if (!endpoint) return false;
-  snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
-  snapshot.left = false;
-  return true;
+  if (endpoint) snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
+  return endpoint.has_value();
 }
 
 bool read_time(LamportTime& time, std::string_view text) {
@@ -55,8 +53,7 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
     return true;
   }
   if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(obsolete_prefix);
-  snapshot.left = !snapshot.rejoin_after_leave;
-  if (snapshot.left) snapshot.members.clear();
+  if (!snapshot.rejoin_after_leave) snapshot.members.clear();
   return true;
 }
 

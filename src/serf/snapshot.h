@@ -28,6 +28,10 @@ struct Snapshot {
   Replayed replay(std::string_view lines);
   // The current state in compacted form.
   [[nodiscard]] std::string text() const;
+  // True if an earlier process has recorded anything about members or events.
+  [[nodiscard]] bool is_used() const {
+    return member_time > 0 || event_time > 0 || !members.empty();
+  }
 
   // Returns an empty string if the name is empty or contains a line break.
   [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status);
@@ -37,7 +41,6 @@ struct Snapshot {
   bool rejoin_after_leave = false;
   std::map<std::string, Known> members{};
   LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last values used
-  bool left = false;  // a leave has cleared the members, and none was added since
 };
 
 }  // namespace gossipod::serf

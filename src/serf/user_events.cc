@@ -13,7 +13,7 @@ UserEvents::UserEvents(Context& context, Broadcaster& broadcaster, const Snapsho
   clock_.advance_to(snapshot.event_time + 1);
   skip_to(clock_.time());
   // The snapshot shows which events are new, including those sent while the member was down.
-  if (snapshot.event_time > 0 || !snapshot.members.empty()) allow_replay();
+  if (snapshot.is_used()) allow_replay();
 }
 
 Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce,

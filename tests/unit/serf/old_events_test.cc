@@ -219,7 +219,8 @@ Snapshot snapshot_of(std::string_view lines) {
 
 // Serf runs events while it leaves, and does not record them.
 TEST(SerfAges, AfterALeaveOldGossipDoesNotOvertakeTheCallOfJoin) {
-  for (const char* lines : {"alive: b 127.0.0.2:7946\nevent-clock: 3\nleave\n", "leave\n"}) {
+  for (const char* lines : {"alive: b 127.0.0.2:7946\nevent-clock: 3\nleave\n", "clock: 2\nleave\n",
+                            "event-clock: 3\nleave\nalive: n1 10.0.0.1:7946\n"}) {
     LoneMachine lone{{}, snapshot_of(lines)};
     EXPECT_FALSE(lone.receive(UserEvent{7, "old"})) << lines;
     EXPECT_TRUE(lone.machine.begin_join(false, [] { return true; }));
@@ -241,6 +242,15 @@ TEST(SerfAges, AfterALeaveGossipCountsOnceAMemberIsKnownByGossip) {
   LoneMachine lone{{}, snapshot_of("event-clock: 3\nleave\n")};
   lone.mark_alive("b", 2);
   EXPECT_TRUE(lone.receive(UserEvent{4, "new"}));
+}
+
+TEST(SerfAges, AfterALeaveAPushPullBringsTheGossipThatWasIgnored) {
+  LoneMachine peer;
+  EXPECT_TRUE(peer.receive(UserEvent{1, "new"}));
+  LoneMachine lone{{}, snapshot_of("clock: 2\nleave\n")};
+  EXPECT_FALSE(lone.receive(UserEvent{1, "new"}));
+  lone.merge(as_bytes(encode(peer.state())));
+  EXPECT_EQ(lone.machine.stats().events, 1U);
 }
 
 TEST(SerfAges, AfterACrashGossipCountsAtOnceDespiteAnEarlierLeave) {
