@@ -107,7 +107,8 @@ function(gossipod_test name)
   foreach(used IN LISTS test_USES)
     target_link_libraries(${name} PRIVATE gossipod_${used})
   endforeach()
-  set(report --gtest_output=xml:${PROJECT_BINARY_DIR}/gtest/${name})  # for tools/ran.py
+  # The output has only failures, so that a shortened log shows them. tools/ran.py reads the XML.
+  set(report --gtest_brief=1 --gtest_output=xml:${PROJECT_BINARY_DIR}/gtest/${name})
   if(test_BODIES)
     target_link_libraries(${name} PRIVATE gossipod_test_body)
     foreach(body IN LISTS test_BODIES)

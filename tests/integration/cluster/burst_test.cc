@@ -64,6 +64,10 @@ class Burst : public testing::Test {
  protected:
   void start(const ConfigBuilder& sending, const ConfigBuilder& receiving = unhurried("b"),
              const Parts& sender_parts = {}) {
+    // A new member may get a port to which the previous ones still gossip. It would learn their
+    // names, which are also the new ones.
+    sender.reset();
+    receiver.reset();
     Parts parts;
     parts.handler = tally;
     sender = std::make_unique<Gossipod>(started(built(sending), sender_parts));
