@@ -26,6 +26,10 @@ foreach(link IN LISTS links)
       pkg_check_modules(libcrypto QUIET libcrypto)
     endif()
     list(APPEND pc_libraries -lcrypto ${libcrypto_STATIC_LDFLAGS})
+  elseif(link STREQUAL "OpenSSL::SSL")  # found with libcrypto, which it needs
+    string(APPEND GOSSIPOD_FIND_DEPENDENCIES "  gossipod_needs(${link} libssl-dev)\n")
+    list(PREPEND pc_modules libssl)
+    list(PREPEND pc_libraries -lssl)
   elseif(link STREQUAL "ZLIB::ZLIB")
     string(APPEND GOSSIPOD_FIND_DEPENDENCIES "  find_package(ZLIB QUIET)\n"
       "  gossipod_needs(${link} zlib1g-dev)\n")

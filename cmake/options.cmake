@@ -7,8 +7,9 @@ set(GOSSIPOD_ASIO AUTO CACHE STRING "Asio backend and gossipod/asio.h: AUTO, ON 
 set(GOSSIPOD_IO_URING AUTO CACHE STRING "io_uring backend (liburing): AUTO, ON or OFF")
 set(GOSSIPOD_CARES AUTO CACHE STRING "Host names as seeds (c-ares): AUTO, ON or OFF")
 set(GOSSIPOD_RE2 AUTO CACHE STRING "Serf tag filters (RE2): AUTO, ON or OFF")
+set(GOSSIPOD_TLS AUTO CACHE STRING "TLS transport and HTTPS checks (libssl): AUTO, ON or OFF")
 set(GOSSIPOD_OUTLETS AUTO CACHE STRING "Agent HTTP and DNS (Boost.Beast): AUTO, ON or OFF")
-set_property(CACHE GOSSIPOD_ASIO GOSSIPOD_IO_URING GOSSIPOD_CARES GOSSIPOD_RE2
+set_property(CACHE GOSSIPOD_ASIO GOSSIPOD_IO_URING GOSSIPOD_CARES GOSSIPOD_RE2 GOSSIPOD_TLS
   GOSSIPOD_OUTLETS PROPERTY STRINGS AUTO ON OFF)
 option(GOSSIPOD_OWN_LOOP "Allow a build without an I/O backend, for a custom event loop" OFF)
 

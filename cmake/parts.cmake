@@ -79,6 +79,12 @@ gossipod_part(CARES "${cares_FOUND}"
   "c-ares was not found, so seeds must be IP addresses (Debian: libc-ares-dev)")
 gossipod_part(RE2 "${re2_FOUND}"
   "RE2 was not found, so Serf's filters match no tags (Debian: libre2-dev)")
+set(libssl_found OFF)
+if(TARGET OpenSSL::SSL)
+  set(libssl_found ON)
+endif()
+gossipod_part(TLS ${libssl_found}
+  "OpenSSL's libssl was not found, so TLS and HTTPS checks are disabled (Debian: libssl-dev)")
 if(TARGET PkgConfig::re2)  # some versions ask for -std=c++11
   set_property(TARGET PkgConfig::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
 endif()

@@ -94,7 +94,8 @@ PUBLIC_ONLY = {
 
 # Who may include what is not ours: the beginning of the include, the files that may.
 THIRD_PARTY = {
-    "openssl/": ("src/envelope/cipher.", "src/app/agent/api/keys.cc", "tests/"),
+    "openssl/": ("src/envelope/cipher.", "src/runtime/tls/", "src/app/agent/api/keys.cc",
+                 "src/app/checks/", "tests/"),
     "zlib.h": ("src/envelope/",),
     "zmq.h": ("bench/fanout/zeromq_transport.cc",),
     "re2/": ("src/serf/pattern.cc",),
