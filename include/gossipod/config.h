@@ -41,6 +41,9 @@ enum class OwnDeath : std::uint8_t { refute, leave };
 enum class Body : std::uint8_t { automatic, asio, io_uring };
 using IoBackend = Body;  // the standard name
 
+// What carries packets: datagrams, or TCP connections that stay open. TLS covers the streams too.
+enum class PacketTransport : std::uint8_t { udp, tcp, tls };
+
 struct Config {
   GOSSIPOD_EXPORT ~Config();  // wipes the keys
 
@@ -193,6 +196,23 @@ struct Config {
     return any;
   }
 
+  // --- Transport (docs/transports.md)
+
+  PacketTransport packet_transport = PacketTransport::udp;
+  std::vector<PacketTransport> accept_transports;  // received too, during a migration
+  [[nodiscard]] bool accepts(PacketTransport transport) const {
+    bool any = transport == packet_transport;
+    for (const PacketTransport other : accept_transports) any = any || other == transport;
+    return any;
+  }
+  // Paths of PEM files, which are read again when they change. The CRL is optional.
+  std::string tls_ca_file;
+  std::string tls_cert_file;
+  std::string tls_key_file;
+  std::string tls_crl_file;
+  // A DNS name, IP address or URI that every certificate must have. Empty: the CA alone decides.
+  std::string tls_server_name;
+
   // --- Resources
 
   Body body = Body::automatic;  // of a loop of our own
@@ -289,6 +309,14 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_filter_sources(bool on);
   ConfigBuilder& with_answer_members_only(bool on);
 
+  ConfigBuilder& with_packet_transport(PacketTransport transport);
+  ConfigBuilder& with_accept_transports(std::string_view list);  // "udp, tls"
+  ConfigBuilder& with_tls_ca_file(std::string_view path);
+  ConfigBuilder& with_tls_cert_file(std::string_view path);
+  ConfigBuilder& with_tls_key_file(std::string_view path);
+  ConfigBuilder& with_tls_crl_file(std::string_view path);
+  ConfigBuilder& with_tls_server_name(std::string_view name);
+
   ConfigBuilder& with_body(Body body);
   ConfigBuilder& with_members_max(std::uint32_t members);
   ConfigBuilder& with_members_per_source_max(std::uint32_t members);
@@ -309,7 +337,9 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   // What was named, and nothing else; the same fields as Config, each optional.
   struct Named {
     GOSSIPOD_EXPORT ~Named();  // wipes the keys
-    std::optional<std::string> name, addr, bind, advertise, metadata, label, dns_servers;
+    std::optional<std::string> name, addr, bind, advertise, metadata, label, dns_servers,
+        accept_transports, tls_ca_file, tls_cert_file, tls_key_file, tls_crl_file, tls_server_name;
+    std::optional<PacketTransport> packet_transport;
     std::optional<std::uint16_t> port;
     std::optional<NetworkType> network_type;
     std::optional<std::uint8_t> protocol_version;

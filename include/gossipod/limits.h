@@ -95,6 +95,36 @@ inline constexpr std::size_t streams_lingering_max = 256;
 // seconds: time for such a connection to send its data. If exceeded: it is reset.
 inline constexpr std::size_t lingering_seconds = 10;
 
+// --- Packet connections and TLS
+//
+// Until its handshake and its first frame are complete, an inbound connection counts as a stream.
+
+// connections: those that carry packets, inbound and outbound. Beyond 32, they also leave a third
+// of the descriptor limit free. If exceeded: a random idle one is closed,
+// `packet_connections_evicted`.
+inline constexpr std::size_t packet_connections_max = 1024;
+// bytes: a frame, which is a packet and its header. If exceeded: the connection is closed,
+// `stream_drop_limit`.
+inline constexpr std::size_t packet_frame_bytes_max = 66 << 10;
+// bytes: packets for one member that wait for a connection, for up to one probing interval. If
+// exceeded: the oldest are dropped, `packets_not_sent`.
+inline constexpr std::size_t packets_waiting_bytes_max = 128 << 10;
+// bytes: packets of one connection that the kernel has not taken. If exceeded: new ones are
+// dropped, `packets_not_sent`.
+inline constexpr std::size_t packets_unwritten_bytes_max = 256 << 10;
+// milliseconds: TLS handshakes in one event-loop iteration. If exceeded: the others wait for the
+// next iteration.
+inline constexpr std::size_t tls_turn_milliseconds = 2;
+// bytes: a peer's certificate chain. If exceeded: `tls_handshakes_failed`.
+inline constexpr std::size_t tls_chain_bytes_max = 32 << 10;
+// bytes: a file with certificates, a key or revocation lists. If exceeded: `invalid_config`, or
+// `tls_reloads_failed`.
+inline constexpr std::size_t tls_file_bytes_max = 64 << 20;
+// bytes: the path of such a file. If exceeded: `invalid_config`.
+inline constexpr std::size_t path_bytes_max = 4096;
+// bytes: `tls_server_name`. If exceeded: `invalid_config`.
+inline constexpr std::size_t tls_name_bytes_max = 2048;
+
 // --- Event-loop iterations
 //
 // Each node has a quota per iteration, so that a flood on one node does not starve the others.

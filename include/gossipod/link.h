@@ -37,6 +37,9 @@ struct Arrival {
   TimePoint at;  // by the kernel, if it tells, for round trips; never after the turn's now
   bool piggyback = false;  // of a message, said by the session: it is not its packet's first
   Duration after_now{};    // if it arrived during the turn: by how much `at` is too early
+  // Of a packet on a connection: how long after `at` it arrived, because TCP or a queue held it.
+  Duration held{};
+  bool cold = false;  // it may have waited for a new connection, so it is no round-trip sample
 };
 struct RxDatagram {
   Arrival arrival;
@@ -151,6 +154,8 @@ class Link {
   [[nodiscard]] virtual std::optional<StreamEnds> ends(StreamId /*stream*/) const {
     return std::nullopt;
   }
+  // The stream stays in use, but may be idle for long. The link keeps it alive as in keep().
+  virtual void keep_alive(StreamId /*stream*/) {}
 };
 
 }  // namespace gossipod::inline v0

@@ -23,6 +23,7 @@ namespace gossipod::inline v0 {
 struct LinkOptions {
   Endpoint bind;  // port 0 takes a free one, the same for datagrams and streams
   std::size_t socket_buffer_bytes = 2 << 20;
+  bool datagrams = true;  // false: streams only, and no datagram is sent
 };
 
 // Randomness for nonces and seeds, from the loop's kind of world: the operating system's generator,

@@ -52,6 +52,8 @@ struct MemberIndex : Strong<MemberIndex, std::uint32_t> {
 struct StreamId : Strong<StreamId, std::uint32_t> {
   using Strong::Strong;
   static constexpr std::uint32_t incoming_bit = 0x8000'0000u;
+  static constexpr std::uint32_t link_bit =
+      0x4000'0000u;  // outgoing, and opened by the link itself
   [[nodiscard]] constexpr bool incoming() const { return (value() & incoming_bit) != 0; }
 };
 

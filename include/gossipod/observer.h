@@ -148,6 +148,16 @@ struct Fact {
     // The primary key has reached half of [its limit](../SECURITY.md#when-to-rotate-keys). Repeated
     // every hour until the key is rotated.
     key_rotation_due = 46,
+    // warning, limited: peer, transport (`tcp`). Datagrams do not pass between this node and the
+    // peer, so their packets use a TCP connection. Info, with `udp`, when datagrams pass again.
+    transport_changed = 47,
+    // warning, limited: peer, reason. A TLS handshake failed. Info if an open connection was closed
+    // because the peer's certificate is no longer valid.
+    tls_failed = 48,
+    // info: expires_in_s. Changed TLS files took effect.
+    tls_reloaded = 49,
+    // error: option, reason. Changed TLS files are invalid, so the node keeps the previous ones.
+    tls_reload_failed = 50,
   };
   using Value = std::variant<std::uint64_t, std::int64_t, std::string_view>;
   using Field = std::pair<std::string_view, Value>;

@@ -127,6 +127,14 @@ enum class Counter : std::uint16_t {
   state_pulls_failed,
   state_maps_refused,
   state_refutations,
+  // Packet connections and TLS
+  packet_connections_opened,
+  packet_connections_evicted,
+  other_transport_received,
+  tls_handshakes,
+  tls_handshakes_failed,
+  tls_reloads,
+  tls_reloads_failed,
   count_
 };
 inline constexpr std::size_t counter_count = static_cast<std::size_t>(Counter::count_);
@@ -150,6 +158,8 @@ struct Stats {
   std::uint64_t isolated = 0;  // 1 while no other member answers
   std::uint64_t state_maps = 0;
   std::uint64_t state_bytes = 0;
+  std::uint64_t packet_connections = 0;
+  std::uint64_t tls_expiry = 0;  // seconds
 
   [[nodiscard]] std::uint64_t operator[](Counter counter) const {
     return counters[static_cast<std::size_t>(counter)];

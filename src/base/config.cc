@@ -16,6 +16,7 @@
 #include "base/packet_overhead.h"
 #include "base/secret.h"
 #include "base/text.h"
+#include "base/transport_config.h"
 
 namespace gossipod::inline v0 {
 namespace {
@@ -87,6 +88,7 @@ class ConfigCheck {
                 named_.suspicion_max_multiplier.has_value(), config_.suspicion_max_multiplier);
     check_keys();
     check_networks();
+    check_transports();
     check_claim_fits();
     if (error_) return *std::move(error_);
     return std::move(config_);
@@ -297,6 +299,15 @@ class ConfigCheck {
       auto servers = parse_dns_servers(*named_.dns_servers);
       if (!servers) return fail("dns_servers", servers.error().detail);
       config_.dns_servers = *std::move(servers);
+    }
+  }
+
+  void check_transports() {
+    auto accepted = parse_transports(named_.accept_transports.value_or(""));
+    if (!accepted) return fail("accept_transports", accepted.error().detail);
+    config_.accept_transports = *std::move(accepted);
+    if (const auto checked = check_tls_options(config_); !checked && !error_) {
+      error_ = checked.error();
     }
   }
 

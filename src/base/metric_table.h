@@ -244,6 +244,25 @@ inline constexpr auto counter_table = std::to_array<CounterRow>({
     // Expected after a restart with the clock set back.
     {Counter::state_refutations, "state_refutations", "times",
      "times that this node republished its map with a higher stamp"},
+
+    // --- Packet connections and TLS
+    //
+    // Packets on these connections count as datagrams above.
+
+    // A steady rate means that connections break, or that the cluster exceeds their limit.
+    {Counter::packet_connections_opened, "packet_connections_opened", "connections",
+     "connections for packets that were established, in either direction"},
+    {Counter::packet_connections_evicted, "packet_connections_evicted", "connections",
+     "connections for packets that were closed to make room"},
+    // It stops rising when all members have the same `packet_transport`.
+    {Counter::other_transport_received, "other_transport_received", "times",
+     "packets and connections received through accept_transports"},
+    {Counter::tls_handshakes, "tls_handshakes", "times", "completed TLS handshakes"},
+    // The log names the cause.
+    {Counter::tls_handshakes_failed, "tls_handshakes_failed", "times", "failed TLS handshakes"},
+    {Counter::tls_reloads, "tls_reloads", "times", "changes of the TLS files that took effect"},
+    {Counter::tls_reloads_failed, "tls_reloads_failed", "times",
+     "changes of the TLS files that were rejected"},
 });
 
 inline constexpr auto gauge_table = std::to_array<GaugeRow>({
@@ -265,6 +284,11 @@ inline constexpr auto gauge_table = std::to_array<GaugeRow>({
     {&Stats::isolated, "isolated", "", "1 while no other member answers this node"},
     {&Stats::state_maps, "state_maps", "maps", "replicated maps held, including this node's"},
     {&Stats::state_bytes, "state_bytes", "bytes", "keys and values held for other members"},
+    {&Stats::packet_connections, "packet_connections", "connections",
+     "TCP or TLS connections that carry packets"},
+    // 0 without TLS, and once it has expired.
+    {&Stats::tls_expiry, "tls_expiry", "seconds",
+     "time until this node's certificate or one of its issuers expires"},
 });
 
 // Row by row as the enumerators, so that a counter's row is found by its number.

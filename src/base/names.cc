@@ -151,6 +151,10 @@ constexpr Name<Fact::Id> fact_names[] = {
     {Fact::Id::state_refused, "state_refused"},
     {Fact::Id::state_exhausted, "state_exhausted"},
     {Fact::Id::key_rotation_due, "key_rotation_due"},
+    {Fact::Id::transport_changed, "transport_changed"},
+    {Fact::Id::tls_failed, "tls_failed"},
+    {Fact::Id::tls_reloaded, "tls_reloaded"},
+    {Fact::Id::tls_reload_failed, "tls_reload_failed"},
 };
 static_assert(gapless(fact_names));
 

@@ -113,6 +113,22 @@ OPTION(answer_members_only, security, any,
        "Answer pings and indirect ping requests only from known members at their own address. "
        "Members behind NAT get no answers")
 
+OPTION(packet_transport, transport, any,
+       "How packets are sent: as datagrams, over TCP, or with all other traffic over mutual TLS")
+DERIVED(accept_transports, transport, any,
+        "Other transports to accept during a migration, as in udp,tls", config.accept_transports)
+OPTION(tls_ca_file, transport, bytes_up_to(limits::path_bytes_max),
+       "PEM file with the certificates of the CAs that admit members")
+OPTION(tls_cert_file, transport, bytes_up_to(limits::path_bytes_max),
+       "PEM file with this member's certificate, followed by any intermediate ones")
+OPTION(tls_key_file, transport, bytes_up_to(limits::path_bytes_max),
+       "PEM file with this member's private key, without a passphrase")
+OPTION(tls_crl_file, transport, bytes_up_to(limits::path_bytes_max),
+       "PEM file with certificate revocation lists")
+OPTION(tls_server_name, transport, bytes_up_to(limits::tls_name_bytes_max),
+       "DNS name, IP address or URI that every member's certificate must have. Without it, every "
+       "certificate of the CAs is admitted")
+
 OPTION(label, network, bytes_up_to(limits::label_bytes_max),
        "Cluster label. Traffic with a different label is dropped")
 OPTION(skip_inbound_label_check, network, any,

@@ -8,6 +8,7 @@
 
 #include "base/long_timeouts.h"
 #include "base/text.h"
+#include "base/transport_config.h"
 
 namespace gossipod::options {
 namespace {
@@ -28,6 +29,8 @@ template <>
 constexpr std::array choices_of<OwnDeath>{"refute", "leave"};
 template <>
 constexpr std::array choices_of<Body>{"automatic", "asio", "io_uring"};
+template <>
+constexpr std::array choices_of<PacketTransport> = transport_names;
 
 template <class T>
 std::optional<T> read_value(std::string_view text) requires std::is_enum_v<T> {
@@ -55,7 +58,7 @@ std::string to_value_text(const T& value) {
     return value ? to_value_text(*value) : "";
   } else if constexpr (requires { value.front(); }) {
     std::string list;
-    for (const auto& item : value) list += (list.empty() ? "" : ",") + to_string(item);
+    for (const auto& item : value) list += (list.empty() ? "" : ",") + to_value_text(item);
     return list;
   } else {
     return to_string(value);

@@ -29,6 +29,7 @@ inline constexpr const char* gossip = "Gossip and anti-entropy";
 inline constexpr const char* state = "Replicated state";
 inline constexpr const char* reconnection = "Reconnection";
 inline constexpr const char* security = "Encryption and access control";
+inline constexpr const char* transport = "Transport and TLS";
 inline constexpr const char* network = "Network protocol";
 inline constexpr const char* resources = "Resources";
 inline constexpr const char* mechanisms = "Failure detector mechanisms";

@@ -15,6 +15,7 @@ gossipod_layer(cluster UNIT node
     monitoring/member_monitor.cc monitoring/prometheus.cc
     sending/send_intake.cc sending/send_queue.cc
     state/state_calls.cc
+    transport/credentials_watcher.cc transport/transport.cc
   SERF_SOURCES serf/serf.cc serf/serf_core.cc serf/serf_members.cc serf/state_files.cc)
 
 # See events/handler_runner.h.

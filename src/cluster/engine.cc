@@ -10,25 +10,41 @@ Result<void> Engine::bind(SharedLoop& shared, const Config& config, bool dual_st
   has_sockets_ = !parts_.link_factory && loop.can_watch();
   driver_.emplace(shared.buffers(), counters_, std::move(after_iteration),
                   runtime::DriverOptions{config.drain_before_judging, parts_.observer.get()});
-  const LinkOptions options{config.bind, config.socket_buffer_bytes};
+  sink_ = &*driver_;
+  if (!parts_.link_factory || config.accepts(PacketTransport::tcp) ||
+      config.accepts(PacketTransport::tls)) {
+    const auto advertised = [this] {
+      return machine().member(machine().self()).identity->endpoint();
+    };
+    const auto sink = transport_
+                          .emplace(Transport::Surroundings{&loop, &counters_, parts_.observer.get(),
+                                                           has_sockets_, advertised})
+                          .open(config, *driver_);
+    if (!sink) return sink.error();
+    sink_ = *sink;
+  }
+  auto link = attach(loop, config, dual_stack);
+  if (!link) return link.error();
+  if (*link == nullptr) return Error{Errc::invalid_config, "link_factory", "returned no link"};
+  own_link_ = std::move(*link);
+  link_ = transport_ ? &transport_->wrap(std::move(own_link_)) : own_link_.get();
+  return {};
+}
+
+Result<std::unique_ptr<Link>> Engine::attach(Loop& loop, const Config& config, bool dual_stack) {
+  const LinkOptions options{config.bind, config.socket_buffer_bytes,
+                            config.accepts(PacketTransport::udp)};
   const bool needs_v6 = config.advertise && !config.advertise->is_v4();
   if (has_sockets_ && config.bind.is_v4() && config.bind.is_unspecified() &&
       (needs_v6 || dual_stack)) {
-    const Endpoint both = *Endpoint::from_ip("::", config.bind.port);
-    auto link = loop.attach({both, config.socket_buffer_bytes}, *driver_);
-    if (!link && needs_v6) return link.error();
-    if (link) {
-      link_ = std::move(*link);
-      return {};
-    }
+    LinkOptions both = options;
+    both.bind = *Endpoint::from_ip("::", config.bind.port);
+    auto link = loop.attach(both, *sink_);
+    if (link || needs_v6) return link;
   }
-  if (parts_.link_factory) turns_ = loop.drive(*driver_);
-  auto link = parts_.link_factory ? parts_.link_factory(loop, options, *driver_)
-                                  : loop.attach(options, *driver_);
-  if (!link) return link.error();
-  if (*link == nullptr) return Error{Errc::invalid_config, "link_factory", "returned no link"};
-  link_ = std::move(*link);
-  return {};
+  if (!parts_.link_factory) return loop.attach(options, *sink_);
+  turns_ = loop.drive(*sink_);
+  return parts_.link_factory(loop, options, *sink_);
 }
 
 void Engine::open(SharedLoop& shared, const Config& config, Protocol protocol) {
@@ -49,7 +65,9 @@ void Engine::close() {
 }
 
 void Engine::release() {
-  link_.reset();  // before its sink
+  link_ = nullptr;
+  own_link_.reset();  // before its sink
+  if (transport_) transport_->close();
   turns_.reset();
   session_.reset();
   driver_.reset();
@@ -57,7 +75,23 @@ void Engine::release() {
 
 void Engine::touch() {
   driver_->touch();
-  loop_->loop().reschedule(*driver_);
+  loop_->loop().reschedule(*sink_);
+}
+
+void Engine::finish_iteration() {
+  sink_->on_turn(now(), /*drained=*/false);
+  flush();
+  if (transport_ && transport_->has_connections()) loop_->loop().reschedule(*sink_);
+}
+
+void Engine::update_transport(TimePoint now, Stats& gauges) {
+  gauges.packet_connections = gauges.tls_expiry = 0;  // the nodes of a loop share the object
+  if (transport_) transport_->update(now, gauges);
+}
+
+std::function<void(const Endpoint&)> Engine::use_connection() {
+  if (!transport_) return {};
+  return [transport = &*transport_](const Endpoint& member) { transport->use_connection(member); };
 }
 
 bool Engine::is_own(const Endpoint& endpoint) const {

@@ -15,6 +15,7 @@
 
 #include "cluster/loop/shared_loop.h"
 #include "cluster/protocol.h"
+#include "cluster/transport/transport.h"
 #include "runtime/driver.h"
 
 namespace gossipod::cluster {
@@ -74,23 +75,29 @@ class Engine {
   // Schedules an iteration, because the state machine was called outside of one.
   void touch();
   // Runs that iteration now, and flushes it.
-  void finish_iteration() {
-    driver_->on_turn(now(), /*drained=*/false);
-    flush();
-  }
+  void finish_iteration();
+  // Call once per iteration.
+  void update_transport(TimePoint now, Stats& gauges);
+  // For swim::NodeContext; from bind() on.
+  [[nodiscard]] std::function<void(const Endpoint&)> use_connection();
   // Hands this iteration's packets to the kernel.
   void flush() { link_->send({}); }
 
  private:
   static void fail(const Operation& operation);
+  [[nodiscard]] Result<std::unique_ptr<Link>> attach(Loop& loop, const Config& config,
+                                                     bool dual_stack);
 
   const Parts& parts_;
   Counters& counters_;
   SharedLoop* loop_ = nullptr;  // null unless it is open
   bool has_sockets_ = false;
   std::optional<runtime::Driver<Session>> driver_;
+  std::optional<Transport> transport_;  // none for a custom link that carries its own packets
+  Sink* sink_ = nullptr;                // of the loop: the driver, or a decorator
   std::unique_ptr<Loop::Turns> turns_;  // for a custom link
-  std::unique_ptr<Link> link_;
+  std::unique_ptr<Link> own_link_;      // without a transport
+  Link* link_ = nullptr;
   std::optional<Session> session_;
   std::map<swim::OperationId, Operation> operations_;
   swim::OperationId last_operation_ = 0;

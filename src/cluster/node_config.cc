@@ -9,6 +9,7 @@
 
 #include "base/key_text.h"
 #include "base/text.h"
+#include "base/transport_config.h"
 #include "runtime/sockets/routes.h"
 
 namespace gossipod::cluster {
@@ -72,6 +73,7 @@ Result<void> check_config(const Config& config) {
                        config.indirect_ack_timeout <= config.probing_interval;
   if (!ordered)
     return bad("ack_timeout", "must satisfy 0 < ack < indirect ack <= probing interval");
+  if (auto checked = check_tls_options(config); !checked) return checked;
   return session::check_keys(config);
 }
 

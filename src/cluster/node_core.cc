@@ -63,6 +63,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.sends_from_local = link.sends_from_local();
   node.keeps_streams = link.keeps_streams();
   node.stream_ends = [&link](StreamId stream) { return link.ends(stream); };
+  node.use_connection = engine_.use_connection();
   node.pool = shared.pool();
   node.packs_messages = layer_ == nullptr;
   if (config.incarnation_from_clock) node.incarnation = clock_incarnation();

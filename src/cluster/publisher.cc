@@ -34,6 +34,7 @@ bool Publisher::publish(TimePoint now) {
   engine_.machine().fill(gauges);
   gauges.streams_open = engine_.session().streams();
   gauges.primary_key_seals = engine_.session().keys().primary_seals();
+  engine_.update_transport(now, gauges);
   published_.set_gauges(gauges);
   if (const auto total = key_usage_.poll_warning(now, gauges, published_.counters())) {
     engine_.log(now, Fact::Level::warning, Fact::Id::key_rotation_due,

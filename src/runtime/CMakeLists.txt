@@ -1,5 +1,6 @@
 set(sources
   entropy.cc fork_mark.cc
+  framed/connection_pool.cc framed/framed_link.cc framed/packet_connection.cc
   posix/arrival_stamps.cc posix/batches.cc posix/file_attributes.cc posix/fork_guard.cc
   posix/netlink_routes.cc posix/new_socket.cc posix/plain_routes.cc posix/random_bytes.cc
   posix/ready_flag.cc posix/replace_file.cc posix/segments.cc posix/sleep_time.cc
@@ -29,6 +30,13 @@ if(GOSSIPOD_WITH_CARES)
   list(APPEND links PkgConfig::cares)
 else()
   list(APPEND sources resolver/no_resolver.cc)
+endif()
+if(GOSSIPOD_WITH_TLS)
+  list(APPEND sources
+    tls/credentials.cc tls/pem_files.cc tls/tls_link.cc tls/tls_session.cc tls/trust.cc)
+  list(APPEND links OpenSSL::SSL)
+else()
+  list(APPEND sources tls/no_tls.cc)
 endif()
 
 gossipod_layer(runtime UNIT node

@@ -148,7 +148,8 @@ StreamNews StreamTable::closed(TimePoint now, StreamId id, const Error* why) {
     drop(now, stream->peer, Counter::stream_drop_truncated);
   } else if (why != nullptr || !cut) {
     const bool missing = stream->reading || stream->writing;
-    if (why != nullptr && stream->reading && !stream->connecting && stream->input->empty()) {
+    const bool may_retry = why != nullptr && why->code != Errc::protocol;
+    if (may_retry && stream->reading && !stream->connecting && stream->input->empty()) {
       error = Error{Errc::busy, why->field, why->detail};
     } else if (why != nullptr) {
       error = *why;

@@ -8,8 +8,8 @@ gossipod_layer(swim UNIT protocol
           gossip/dissemination.cc gossip/gossip_schedule.cc gossip/outgoing_names.cc
           gossip/piggyback.cc gossip/recent_broadcasts.cc gossip/transmitter.cc
           gossip/user_queue.cc
-          unicast/exchanges.cc unicast/probes.cc unicast/reliable_queue.cc unicast/unit_trials.cc
-          unicast/user_messages.cc
+          unicast/exchanges.cc unicast/probes.cc unicast/reliable_queue.cc
+          unicast/stream_fallback.cc unicast/unit_trials.cc unicast/user_messages.cc
           claims/claim_checks.cc claims/claims.cc claims/local_member.cc claims/refutation.cc
           claims/stale_claims.cc claims/suspicions.cc
           sync/catch_up.cc sync/compatibility.cc sync/forgotten_members.cc sync/join_retries.cc

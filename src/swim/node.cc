@@ -216,6 +216,7 @@ struct Node::Parts {
     const IdentityRef indirect = prober.take_answered_indirectly();
     if (state && indirect) state->on_indirect_answer(now, *indirect);
     if (state) state->settle(now);
+    while (const auto doubt = context.path_doubts.pop()) fallback.on_doubt(now, *doubt);
     for (const OperationId operation : dissemination.finished()) context.done(operation);
     dissemination.finished().clear();
   }
@@ -248,6 +249,7 @@ struct Node::Parts {
   Exchanges exchanges{{view, reconnect, observed.history}};
   ReliableQueue reliable{{view, exchanges}};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
+  StreamFallback fallback{{view, transmitter, exchanges, probes}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   JoinRetries join_retries{{view, transmitter}};
@@ -268,7 +270,8 @@ struct Node::Parts {
   LostPings lost_pings{{context, reconnect, push_pull, probes, observed}};
   Strangers strangers{{view, push_pull, transmitter, phase}};
   UptimeQueries uptime_queries{context, observed, table, probes};
-  Responder responder{{view, transmitter, comparison, recent_broadcasts, exchanges, bonds}};
+  Responder responder{
+      {view, transmitter, comparison, recent_broadcasts, exchanges, bonds, fallback}};
   AnnouncedNames announced;
   UserMessages user_messages{
       {view, transmitter, reliable, dissemination.names(), announced, probes}};

@@ -21,7 +21,8 @@ inline constexpr auto fields_of<Ping> =
                field("S", &Ping::state_digest, Presence::extension),
                field("P", &Ping::state_request, Presence::extension),
                field("E", &Ping::ends, Presence::extension),
-               field("G", &Ping::session, Presence::extension)};
+               field("G", &Ping::session, Presence::extension),
+               field("T", &Ping::framing, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<IndirectPing> =
@@ -47,7 +48,8 @@ inline constexpr auto fields_of<Ack> =
                field("Uptime", &Ack::uptime, Presence::extension),
                field("S", &Ack::state_match, Presence::extension),
                field("K", &Ack::state_response, Presence::extension),
-               field("M", &Ack::multicast, Presence::extension)};
+               field("M", &Ack::multicast, Presence::extension),
+               field("T", &Ack::framing, Presence::extension)};
 
 template <>
 inline constexpr auto fields_of<Nack> =

@@ -45,6 +45,9 @@ struct NodeContext {
   // User messages whose first byte is lower belong to a protocol layer, and carry no sender name.
   std::uint8_t layer_message_types = 0;
   bool packs_messages = false;  // only for the library's own use: see Event::packed
+  // Only for the library's own use: asks the link to send that member's packets over a new
+  // connection. Empty if the link has no packet connections.
+  std::function<void(const Endpoint&)> use_connection{};
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.

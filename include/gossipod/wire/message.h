@@ -48,6 +48,7 @@ struct Ping {
   Bytes ends{};  // gossipod, with `keep`: both endpoints of the stream, the sender's first
   // gossipod: the sender's multicast session. On a stream it also requests Ack::multicast.
   std::uint64_t session = 0;
+  std::uint8_t framing = 0;  // gossipod, on a stream: 1: the sender wants a packet connection
 };
 
 struct IndirectPing {
@@ -77,6 +78,7 @@ struct Ack {
   std::uint8_t state_match = 0;  // gossipod, to a ping with a state digest: 1: equal; 2: different
   Bytes state_response{};        // gossipod, on a stream: the response to a pull
   std::uint8_t multicast = 0;    // gossipod, on request: 1: it has multicast; 2: it has none
+  std::uint8_t framing = 0;      // gossipod, on request: 1: it accepts packet connections
 };
 
 struct Nack {

@@ -41,7 +41,8 @@ RingLink::~RingLink() = default;
 
 Result<void> RingLink::start() {
   ring_loop().enter_sender(slot(), this);
-  registered_ = ring_loop().ring().register_file(slot(), sockets().datagrams.get());
+  registered_ =
+      sockets().datagrams && ring_loop().ring().register_file(slot(), sockets().datagrams.get());
   wait();
   return {};
 }
@@ -170,6 +171,7 @@ void RingLink::take_connections(TimePoint now) {
 
 void RingLink::wait() {
   if (accepting() && !in_flight(accept)) ask_for_connections();
+  if (!sockets().datagrams) return;
   if (waiting_.size > 0) {
     // More than the quota: first that, then the next.
     if (in_flight(receive) && !std::exchange(cancelled_, true)) {
@@ -200,7 +202,7 @@ void RingLink::stop_listening() {
     loop.settle(*this);
     if (registered_) loop.ring().unregister_file(slot());
     if (!loop.ring().empty()) {
-      loop.retire(std::move(sockets().datagrams));
+      if (sockets().datagrams) loop.retire(std::move(sockets().datagrams));
       loop.retire(std::move(sockets().listener));
     }
   }

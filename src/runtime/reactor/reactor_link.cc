@@ -36,8 +36,9 @@ ReactorLink::ReactorLink(SocketLoop& loop, Sink& sink, Sockets sockets, std::uin
     : SocketLink{loop, sink, std::move(sockets), slot}, engine_{loop} {}
 
 Result<void> ReactorLink::start() {
-  if (auto watched = datagrams_.listen(engine_.reactor(), sockets().datagrams.get()); !watched) {
-    return watched;
+  if (sockets().datagrams) {
+    auto watched = datagrams_.listen(engine_.reactor(), sockets().datagrams.get());
+    if (!watched) return watched;
   }
   return connections_.listen(engine_.reactor(), sockets().listener.get());
 }
@@ -63,6 +64,7 @@ void ReactorLink::turn_now() {
 bool ReactorLink::take_datagrams(TimePoint now) {
   datagrams_.ready = false;
   failing_ = false;
+  if (!sockets().datagrams) return true;
   while (quota() > 0) {
     Datagrams& datagrams = engine_.datagrams();
     const auto batch = receive_batch(datagrams, now);

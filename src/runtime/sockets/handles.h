@@ -40,6 +40,7 @@ class LinkHandle final : public Link {
   void pause(StreamId stream, bool paused) override { link_->pause(stream, paused); }
   [[nodiscard]] bool keeps_streams() const override { return true; }
   bool keep(StreamId stream) override { return link_->keep(stream); }
+  void keep_alive(StreamId stream) override { link_->keep_alive(stream); }
   [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
     return link_->ends(stream);
   }

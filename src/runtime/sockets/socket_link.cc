@@ -22,6 +22,9 @@ constexpr Duration accept_pause_first = std::chrono::milliseconds{5};
 constexpr Duration accept_pause_max = std::chrono::seconds{1};
 constexpr unsigned accept_errors_max = 16;
 constexpr Duration kept_for_sure = std::chrono::seconds{5};  // before it is looked at again
+// Packet connections are many, and each call of the application is a deadline.
+constexpr std::size_t few_streams = 8;
+constexpr Duration many_streams_poll_gap = std::chrono::milliseconds{10};
 
 }  // namespace
 
@@ -96,7 +99,10 @@ void SocketLink::turn(TimePoint now) {
   if (splitter_.has_left_over()) request_turn();
   if (sink_ != nullptr) take_connections(now);
   // The answer that a deadline waits for may lie on a stream.
-  if (sink_ != nullptr && judging && streams_.size() > kept_) {
+  const std::size_t active = streams_.size() - kept_;
+  if (sink_ != nullptr && judging && active > 0 &&
+      (active <= few_streams || now - polled_at_ >= many_streams_poll_gap)) {
+    polled_at_ = now;
     for (const auto& [id, stream] : streams_) {
       if (stream->kept) continue;
       stream->readable |= !stream->connecting;
@@ -369,6 +375,10 @@ bool SocketLink::keep(StreamId id) {
   if (id.incoming()) stream->paused = true;
   verb_done(stream);
   return true;
+}
+
+void SocketLink::keep_alive(StreamId id) {
+  if (const auto stream = find(id)) stream->start_keepalive();
 }
 
 std::optional<StreamEnds> SocketLink::ends(StreamId id) const {

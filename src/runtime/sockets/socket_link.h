@@ -55,6 +55,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   void reset(StreamId stream);
   void pause(StreamId stream, bool paused);
   bool keep(StreamId stream);
+  void keep_alive(StreamId stream);
   [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const;
 
  protected:
@@ -127,6 +128,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   std::vector<std::shared_ptr<SocketStream>> eventful_;
   std::size_t kept_ = 0;             // of the streams, in silence
   TimePoint looked_at_{};            // whether they have ended
+  TimePoint polled_at_{};            // all other streams, for a deadline
   std::uint32_t unheard_turns_ = 0;  // in a row, in which not all streams were read
   std::uint64_t cut_off_ = 0;        // not yet told
   std::uint32_t next_incoming_ = 0;

@@ -63,12 +63,13 @@ Result<Sockets> try_once(const LinkOptions& options) {
   if (::listen(listener->get(), backlog) != 0) return bind_error(options.bind, errno);
   Endpoint local = options.bind;
   local.port = local_endpoint(listener->get()).port;
+  const int family = local.is_v4() ? AF_INET : AF_INET6;
+  if (!options.datagrams) return Sockets{Fd{}, std::move(*listener), local, family};
   auto datagrams = open_bound(SOCK_DGRAM, local);
   if (!datagrams) return datagrams.error();
   ask_for_buffer(datagrams->get(), options.socket_buffer_bytes);
   ask_for_stamps(datagrams->get());
   const Segmentation segmentation{enable_segments(datagrams->get())};
-  const int family = local.is_v4() ? AF_INET : AF_INET6;
   return Sockets{std::move(*datagrams), std::move(*listener), local, family, segmentation};
 }
 

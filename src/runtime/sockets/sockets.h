@@ -11,7 +11,7 @@
 namespace gossipod::runtime {
 
 struct Sockets {
-  Fd datagrams;
+  Fd datagrams;  // none without LinkOptions::datagrams
   Fd listener;
   Endpoint local;
   int family = 0;

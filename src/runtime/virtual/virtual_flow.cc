@@ -121,9 +121,14 @@ void VirtualStreams::lose_all(const Endpoint& host) {
 // --- Keepalive
 
 void VirtualStreams::keep(LinkRef link, StreamId stream) {
+  if (const auto ref = find(link, stream)) find(*ref)->kept = true;
+  keep_alive(link, stream);
+}
+
+void VirtualStreams::keep_alive(LinkRef link, StreamId stream) {
   const auto ref = find(link, stream);
-  if (!ref || find(*ref)->kept) return;
-  find(*ref)->kept = true;
+  if (!ref || find(*ref)->has_keepalive) return;
+  find(*ref)->has_keepalive = true;
   schedule(VirtualEvent::Kind::keepalive, *ref,
            network_.now() + std::chrono::seconds{keepalive_idle_seconds});
 }

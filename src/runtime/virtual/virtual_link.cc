@@ -36,6 +36,7 @@ Result<LinkRef> VirtualLinks::attach(const LinkOptions& options, Sink& sink) {
   const LinkRef link{slot, port.generation};
   port.local = *local;
   port.sink = &sink;
+  port.has_datagrams = options.datagrams;
   port.inbox_bytes_max = options.socket_buffer_bytes;
   network_.conditions().set_down(port.local, false);
   bound_.emplace(port.local, link);
@@ -162,6 +163,7 @@ void VirtualLinks::arrive(std::uint32_t index) {
   packet.arrived = network_.now();
   const auto link = find(packet.to);
   VirtualPort* port = link ? ports_[link->slot].get() : nullptr;
+  if (port != nullptr && !port->has_datagrams) port = nullptr;
   if (port == nullptr || port->inbox_bytes + packet.bytes.size() > port->inbox_bytes_max) {
     ++(port == nullptr ? tally_.unclaimed : tally_.overflowed);
     packets_.release(index);

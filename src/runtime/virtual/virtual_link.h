@@ -29,6 +29,7 @@ struct VirtualPort {
   Endpoint local;
   Sink* sink = nullptr;  // null: killed, or nobody there
   std::uint32_t generation = 0;
+  bool has_datagrams = true;
   std::size_t inbox_bytes_max = 0;
   std::size_t inbox_bytes = 0;
   std::uint32_t inbox_head = none;  // packets

@@ -53,6 +53,7 @@ class LinkHandle final : public Link {
     network_->streams().keep(self_, stream);
     return true;
   }
+  void keep_alive(StreamId stream) override { network_->streams().keep_alive(self_, stream); }
   [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
     return network_->streams().ends(self_, stream);
   }

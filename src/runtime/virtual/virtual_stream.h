@@ -39,6 +39,7 @@ class VirtualStreams {
   void reset(LinkRef link, StreamId stream);
   void pause(LinkRef link, StreamId stream, bool paused);
   void keep(LinkRef link, StreamId stream);
+  void keep_alive(LinkRef link, StreamId stream);
   [[nodiscard]] std::optional<StreamEnds> ends(LinkRef link, StreamId stream);
   void abandon_all(LinkRef link);  // the link is gone
 
@@ -97,6 +98,7 @@ class VirtualStreams {
 
     bool proxied = false;  // a proxy accepted it in place of a link
     bool kept = false;
+    bool has_keepalive = false;
     TimePoint last_heard;
     int unanswered_probes = 0;
   };

@@ -48,6 +48,7 @@ struct Context {
         bind_port{given.local.port},
         keeps_streams{given.keeps_streams},
         stream_ends{given.stream_ends},
+        use_connection{given.use_connection},
         answers_find_us{given.sends_from_local &&
                         advertised(configuration, given.local) == given.local} {}
 
@@ -92,6 +93,18 @@ struct Context {
            config.gossip_interval > Duration{0};
   }
 
+  // Packets are datagrams, but may use a connection instead: see StreamFallback.
+  [[nodiscard]] bool falls_back() const {
+    return use_connection && config.stream_fallback &&
+           config.packet_transport == PacketTransport::udp;
+  }
+  // A member that datagrams may not reach. It waits here for StreamFallback.
+  struct PathDoubt {
+    enum class Evidence : std::uint8_t { none, timeouts, stream_ack };
+    IdentityRef who;
+    Evidence evidence = Evidence::none;
+  };
+
   // Dropped because a bound is reached: counted and told.
   void drop(TimePoint now, Counter why, const Endpoint& from) {
     reporter.count(why);
@@ -117,7 +130,8 @@ struct Context {
   std::shared_ptr<IdentityPool> pool;
   Delegate* delegate;  // may be null
   Reporter reporter;
-  Fifo<Event, 0> events;               // in the steady state there are none
+  Fifo<Event, 0> events;  // in the steady state there are none
+  Fifo<PathDoubt, 0> path_doubts;
   std::size_t undelivered_bytes = 0;   // of them, the messages
   std::uint64_t dropped_messages = 0;  // by deliver(), and not yet reported
   // How late our turns have been of late. Others on this machine answer as late.
@@ -135,6 +149,7 @@ struct Context {
   const std::uint16_t bind_port;  // what a claim without a port means
   const bool keeps_streams;       // the link does
   const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;  // may be empty
+  const std::function<void(const Endpoint&)> use_connection;             // may be empty
   bool answers_find_us;                       // what is sent back to where our datagrams come from
   std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
   TimePoint started;

@@ -95,7 +95,7 @@ void Prober::on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes 
     observed_.losses.on_sign(now);
   } else {
     answered_ = probe.target;
-    if (context_.delegate != nullptr)
+    if (context_.delegate != nullptr && !probe.cold)
       context_.delegate->ping_complete(*probe.target, took, payload);
   }
   succeed(now, probe, took);

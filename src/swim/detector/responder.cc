@@ -78,11 +78,13 @@ void Responder::on_stream_ping(TimePoint now, StreamId stream, const Endpoint& f
   if (ping.node.empty() || ping.node == local_identity()->name()) {
     const std::uint8_t keep = ping.keep != 0 ? bonds_.accept(stream, from, ping) : 0;
     const std::uint8_t support = comparison_.on() ? multicast_supported : multicast_unsupported;
+    const bool framing = ping.framing != 0 && fallback_.on_request(now, from, ping);
     exchanges_.send(stream, wire::Ack{.sequence = ping.sequence,
                                       .payload = {},
                                       .keep = keep,
                                       .uptime = ping.uptime != 0 ? context_.uptime(now) : 0,
-                                      .multicast = ping.session != 0 ? support : std::uint8_t{0}});
+                                      .multicast = ping.session != 0 ? support : std::uint8_t{0},
+                                      .framing = framing ? std::uint8_t{1} : std::uint8_t{0}});
     if (keep != 0) return exchanges_.keep(stream);
   } else {
     context_.reporter.count(Counter::stream_drop_wrong_node);

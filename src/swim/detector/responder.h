@@ -25,6 +25,7 @@
 #include "swim/gossip/transmitter.h"
 #include "swim/members/node_view.h"
 #include "swim/unicast/exchanges.h"
+#include "swim/unicast/stream_fallback.h"
 
 namespace gossipod::swim {
 
@@ -38,6 +39,7 @@ struct ResponderParts : NodeView {
   RecentBroadcasts& broadcasts_;
   Exchanges& exchanges_;
   Bonds& bonds_;
+  StreamFallback& fallback_;
 };
 
 class Responder final : private ResponderParts, private StreamOwner {

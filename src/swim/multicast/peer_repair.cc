@@ -164,6 +164,7 @@ void PeerRepair::offer_in_turn(TimePoint now, ReceivedOrigin& origin) {
     origin.next_slot = member.value();
     if (sent++ == offers_per_follow_up || !follow_ups_.take(now)) return;
     offer_to(now, table_[member].identity->endpoint(), origin);
+    if (context_.falls_back()) context_.path_doubts.push({table_[member].identity});
   }
   origin.next_slot = 0;
   if (!origin.absent) offer_to(now, origin.endpoint, origin);  // it may only have been cut off

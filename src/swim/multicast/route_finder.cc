@@ -19,6 +19,9 @@ constexpr std::size_t relays_skipped_max = 256;
 
 void RouteFinder::on_timeout(TimePoint now, Recipient& recipient) {
   if (recipient.timeouts() < timeouts_before_search || recipient.lacks_multicast()) return;
+  if (context_.falls_back()) {
+    context_.path_doubts.push({recipient.who, Context::PathDoubt::Evidence::timeouts});
+  }
   if (recipient.route.relay) try_direct(now, recipient);
   const std::vector<Recipient>& all = recipients_.all();
   rate_.set_rate(burst,

@@ -21,7 +21,7 @@ class RouteFinder {
   };
 
   RouteFinder(Context& context, const MemberTable& table, Recipients& recipients)
-      : recipients_{recipients}, peers_{context, table} {}
+      : context_{context}, recipients_{recipients}, peers_{context, table} {}
 
   void on_timeout(TimePoint now, Recipient& recipient);
   // Call after each frame. While a relay is in use, it tries the direct route from time to time.
@@ -42,6 +42,7 @@ class RouteFinder {
 
   void try_direct(TimePoint now, Recipient& recipient);
 
+  Context& context_;
   Recipients& recipients_;
   PeerSelector peers_;
   Fifo<Trial, 256> trials_;

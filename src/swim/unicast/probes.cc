@@ -101,7 +101,7 @@ Duration Probes::slowest_ack() const {
 
 // A repeated or relayed ping overestimates the round trip, which only lengthens timeouts.
 void Probes::measure(TimePoint now, const Probe& probe, Duration took) {
-  if (!probe.plan.measures) return;
+  if (!probe.plan.measures || probe.cold) return;
   const bool is_slow = took > context_.config.indirect_ack_timeout;
   if (context_.config.adaptive_ack_timeout) {
     observed_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
@@ -205,16 +205,17 @@ void Probes::repeat(TimePoint now, Probe& probe) {
 
 bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack) {
   // The time of arrival counts: the ack may have waited in our socket during a stall.
-  Probe* const found = find_valid(arrival.at, ack.sequence);
+  Probe* const found = find_valid(arrival.at + arrival.held, ack.sequence);
   if (found == nullptr) return false;
   found->support = found->plan.only_through ? ack.multicast : support_shown_by(ack);
   found->has_state = ack.state_match != 0;
+  found->cold = arrival.cold;
   const Probe probe = take(*found);
   const bool is_direct = !probe.asked_helpers && !probe.plan.only_through;
   if (is_direct) table_.note_source(probe.target->endpoint(), arrival.from);
   const Endpoint sender = table_.sender_at(arrival.from);
   observed_.isolation.on_answer(now, sender, probe.started);
-  const TimePoint arrived = std::max(arrival.at, probe.started);
+  const TimePoint arrived = std::max(arrival.at + arrival.held, probe.started);
   measure(now, probe, arrived - probe.started);
   probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
@@ -261,6 +262,7 @@ void Probes::on_reply(TimePoint now, const Exchange& exchange, const wire::Strea
   }
   observed_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
+  context_.path_doubts.push({found->target, Context::PathDoubt::Evidence::stream_ack});
   measure(now, *found, now - found->stream_at);
   if (found->plan.awaits_datagram && found->timeout_at != never) {
     return found->owner->on_evidence(now, Probe{*found});

@@ -82,6 +82,7 @@ struct Probe {
   bool refused = false;       // the TCP connection was refused
   std::uint8_t support = 0;   // wire::Ack::multicast
   bool has_state = false;     // according to its ack
+  bool cold = false;          // Arrival::cold of its ack
   bool bond_open = false;     // a helper was refused, but its bond to the target is open
 
   [[nodiscard]] std::size_t nacks() const {

@@ -1,0 +1,113 @@
+// ConnectionPool: a node's packet connections, and which of them carries each member's packets.
+//
+// A connection is dialed when a packet needs it, and serves both directions. While it is overdue,
+// up to two others are dialed: the first may take long, for a slow path, and the second is renewed,
+// for the end of an outage. Whichever is answered first is used.
+//
+// If the node prefers UDP, only use_connection() dials, and a connection ends when a datagram gets
+// through in both directions.
+//
+// Threads: the loop's.
+#pragma once
+
+#include <gossipod/config.h>
+#include <gossipod/link.h>
+
+#include <cstdint>
+#include <list>
+#include <map>
+#include <vector>
+
+#include "base/endpoint_text.h"
+#include "base/reporter.h"
+#include "base/rng.h"
+#include "runtime/framed/packet_connection.h"
+#include "runtime/framed/udp_trial.h"
+#include "runtime/transport_context.h"
+
+namespace gossipod::runtime {
+
+struct PoolSettings {
+  PacketTransport transport = PacketTransport::udp;
+  Duration connect_timeout{};  // also for the first valid packet of an inbound connection
+  Duration packet_lifetime{};  // while it waits for a connection
+};
+
+class ConnectionPool {
+ public:
+  ConnectionPool(const PoolSettings& settings, const TransportContext& context, Link& link);
+
+  // --- Output
+  // Returns false if the packet is to go as a datagram.
+  [[nodiscard]] bool send(TimePoint now, const TxDatagram& packet);
+  // Datagrams, or the present connection, do not seem to reach that member.
+  void use_connection(TimePoint now, const Endpoint& member);
+  void flush();
+
+  // --- Connections. A pointer stays valid until that connection is removed.
+  [[nodiscard]] PacketConnection* find(StreamId stream);
+  // Returns null if there is no room.
+  [[nodiscard]] PacketConnection* accept(TimePoint now, StreamId stream, const Endpoint& from);
+  void on_opened(TimePoint now, PacketConnection& connection);
+  void on_handshake(TimePoint now, PacketConnection& connection, bool is_one_way);
+  // Returns false if the frame is invalid.
+  [[nodiscard]] bool on_frame(TimePoint now, TimePoint clock, PacketConnection& connection,
+                              const wire::PacketFrame& frame);
+  // The protocol has accepted a packet of this inbound connection.
+  void on_proof(TimePoint now, PacketConnection& connection);
+  void close(TimePoint now, PacketConnection& connection);
+  void reset(TimePoint now, PacketConnection& connection);
+  // Closes the connection that is least needed. Returns false if all are needed at this moment.
+  bool evict(TimePoint now);
+
+  void on_trial(TimePoint now, const UdpTrial& trial);
+  void on_deadline(TimePoint now);
+  [[nodiscard]] TimePoint next_deadline() const {
+    return unflushed_.empty() ? sweep_at_ : TimePoint::min();
+  }
+  [[nodiscard]] std::size_t size() const { return connections_.size(); }
+
+ private:
+  struct Waiting {
+    TimePoint since;
+    std::vector<std::uint8_t> packet;
+  };
+  struct Route {
+    PacketConnection* active = nullptr;
+    std::vector<PacketConnection*> dials;  // the oldest first
+    std::list<Waiting> waiting;            // for one of those
+    std::size_t waiting_bytes = 0;
+    TimePoint dial_from = TimePoint::min();
+  };
+
+  [[nodiscard]] bool prefers_udp() const { return settings_.transport == PacketTransport::udp; }
+  [[nodiscard]] FrameSender self();
+  [[nodiscard]] Route& route_to(TimePoint now, const Endpoint& member);
+  [[nodiscard]] bool make_room(TimePoint now);
+  void dial(TimePoint now, const Endpoint& member, Route& route);
+  void wait(TimePoint now, Route& route, Bytes packet);
+  void write(TimePoint now, PacketConnection& connection, Bytes packet, TimePoint sent_at);
+  void flush_later(PacketConnection& connection);
+  void activate(TimePoint now, PacketConnection& connection);
+  void try_udp(TimePoint now, PacketConnection& connection);
+  void send_trial(const Endpoint& to, const UdpTrial& trial);
+  void retire(TimePoint now, PacketConnection& connection);
+  void leave_route(TimePoint now, PacketConnection& connection);
+  void expire_at(PacketConnection& connection, TimePoint time);
+
+  const PoolSettings settings_;
+  const TransportContext context_;
+  Link& link_;
+  Reporter reporter_;
+  Rng rng_;
+  const std::uint64_t clock_base_;
+  Endpoint advertised_;
+  EndpointText advertised_text_;
+  std::map<std::uint32_t, PacketConnection> connections_;  // by StreamId
+  std::map<Endpoint, Route> routes_;
+  std::vector<StreamId> unflushed_;
+  TimePoint sweep_at_ = never;
+  std::uint32_t next_id_ = 0;
+};
+
+}  // namespace gossipod::runtime

@@ -1,0 +1,133 @@
+#include "runtime/tls/trust.h"
+
+#include <gossipod/endpoint.h>
+#include <openssl/x509v3.h>
+
+#include <algorithm>
+#include <ctime>
+#include <string_view>
+#include <utility>
+
+namespace gossipod::runtime {
+namespace {
+
+// A CA needs no revocation list. An outdated list still applies: rejecting it would disconnect all
+// members at the same moment.
+int tolerate_missing_crls(int is_valid, X509_STORE_CTX* context) {
+  const int error = X509_STORE_CTX_get_error(context);
+  const bool is_tolerated = error == X509_V_ERR_UNABLE_TO_GET_CRL ||
+                            error == X509_V_ERR_CRL_HAS_EXPIRED ||
+                            error == X509_V_ERR_CRL_NOT_YET_VALID;
+  return is_valid != 0 || is_tolerated ? 1 : 0;
+}
+
+std::string cause_of(int error, bool is_issuer, TlsRole holder) {
+  const std::string subject = is_issuer ? "has an issuer that " : "";
+  switch (error) {
+    case X509_V_ERR_CERT_HAS_EXPIRED:
+      return subject + "has expired";
+    case X509_V_ERR_CERT_NOT_YET_VALID:
+      return subject + "is not yet valid; check the clocks";
+    case X509_V_ERR_CERT_REVOKED:
+      return subject + "is revoked";
+    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
+    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
+    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
+    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
+    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
+    case X509_V_ERR_CERT_SIGNATURE_FAILURE:  // another CA of the same name
+      return "is from an unknown CA";
+    case X509_V_ERR_INVALID_PURPOSE:
+      return subject + "lacks the extended key usage " +
+             (holder == TlsRole::client ? "clientAuth" : "serverAuth");
+    default:
+      return subject + "is invalid: " + X509_verify_cert_error_string(error);
+  }
+}
+
+WallSeconds expiry_of(const X509& certificate) {
+  namespace chrono = std::chrono;
+  std::tm time{};
+  if (ASN1_TIME_to_tm(X509_get0_notAfter(&certificate), &time) != 1) return WallSeconds{};
+  const chrono::sys_days day{chrono::year{time.tm_year + 1900} / (time.tm_mon + 1) / time.tm_mday};
+  return day + chrono::hours{time.tm_hour} + chrono::minutes{time.tm_min} +
+         chrono::seconds{time.tm_sec};
+}
+
+bool has_uri(X509& certificate, std::string_view uri) {
+  auto* const names = static_cast<GENERAL_NAMES*>(
+      X509_get_ext_d2i(&certificate, NID_subject_alt_name, nullptr, nullptr));
+  bool found = false;
+  for (int i = 0; i < sk_GENERAL_NAME_num(names); ++i) {
+    int type = 0;
+    const void* const value = GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names, i), &type);
+    if (type != GEN_URI) continue;
+    const auto* const text = static_cast<const ASN1_STRING*>(value);
+    const auto size = static_cast<std::size_t>(ASN1_STRING_length(text));
+    found = found || as_text({ASN1_STRING_get0_data(text), size}) == uri;
+  }
+  GENERAL_NAMES_free(names);
+  return found;
+}
+
+}  // namespace
+
+TlsTrust::TlsTrust(std::string name, int security_level)
+    : name_{std::move(name)}, store_{X509_STORE_new()} {
+  if (!store_) return;
+  // An intermediate CA is a sufficient anchor, as in Go.
+  X509_STORE_set_flags(store_.get(), X509_V_FLAG_PARTIAL_CHAIN);
+  X509_VERIFY_PARAM_set_auth_level(X509_STORE_get0_param(store_.get()), security_level);
+  X509_STORE_set_verify_cb(store_.get(), tolerate_missing_crls);
+}
+
+bool TlsTrust::add(X509& authority) {
+  return store_ && X509_STORE_add_cert(store_.get(), &authority) == 1;
+}
+
+bool TlsTrust::add(X509_CRL& list) {
+  return store_ && X509_STORE_add_crl(store_.get(), &list) == 1 &&
+         X509_STORE_set_flags(store_.get(), X509_V_FLAG_CRL_CHECK | X509_V_FLAG_CRL_CHECK_ALL) == 1;
+}
+
+std::string TlsTrust::dns_name() const {
+  const bool is_other = name_.find(':') != std::string::npos || Endpoint::from_ip(name_, 0);
+  return is_other ? std::string{} : name_;
+}
+
+bool TlsTrust::has_name(X509& certificate) const {
+  if (name_.empty()) return true;
+  if (const auto ip = Endpoint::from_ip(name_, 0)) {
+    return X509_check_ip(&certificate, ip->address().data(), ip->address().size(), 0) == 1;
+  }
+  if (dns_name().empty()) return has_uri(certificate, name_);
+  constexpr unsigned flags =
+      X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS;
+  return X509_check_host(&certificate, name_.data(), name_.size(), flags, nullptr) == 1;
+}
+
+TlsVerdict TlsTrust::verify(X509& certificate, STACK_OF(X509) * others, TlsRole holder) const {
+  const OpenSslPointer<X509_STORE_CTX> check{X509_STORE_CTX_new()};
+  const int purpose = holder == TlsRole::client ? X509_PURPOSE_SSL_CLIENT : X509_PURPOSE_SSL_SERVER;
+  if (!check || X509_STORE_CTX_init(check.get(), store_.get(), &certificate, others) != 1 ||
+      X509_STORE_CTX_set_purpose(check.get(), purpose) != 1) {
+    return {X509_V_ERR_UNSPECIFIED, "could not be checked: " + take_openssl_error()};
+  }
+  if (X509_verify_cert(check.get()) != 1) {
+    ERR_clear_error();
+    const int error = std::max(X509_STORE_CTX_get_error(check.get()), X509_V_ERR_UNSPECIFIED);
+    return {error, cause_of(error, X509_STORE_CTX_get_error_depth(check.get()) > 0, holder)};
+  }
+  if (!has_name(certificate)) {
+    return {X509_V_ERR_HOSTNAME_MISMATCH,
+            "has the wrong name: its subject alternative names lack " + name_};
+  }
+  TlsVerdict verdict;
+  const STACK_OF(X509)* const chain = X509_STORE_CTX_get0_chain(check.get());
+  for (int i = 0; i < sk_X509_num(chain); ++i) {
+    verdict.expires_at = std::min(verdict.expires_at, expiry_of(*sk_X509_value(chain, i)));
+  }
+  return verdict;
+}
+
+}  // namespace gossipod::runtime

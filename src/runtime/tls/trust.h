@@ -1,0 +1,45 @@
+// TlsTrust: decides whether a certificate admits its holder to the cluster. The same check serves
+// handshakes in both directions, open connections after a reload, and the node's own certificate.
+//
+// Threads: any, once it is complete.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "runtime/tls/credentials.h"
+#include "runtime/tls/openssl.h"
+
+namespace gossipod::runtime {
+
+enum class TlsRole : std::uint8_t { client, server };
+
+struct TlsVerdict {
+  int error = X509_V_OK;
+  std::string cause{};                          // continues "the certificate ..."
+  WallSeconds expires_at = WallSeconds::max();  // the first expiry in its chain
+
+  [[nodiscard]] bool is_valid() const { return error == X509_V_OK; }
+};
+
+class TlsTrust {
+ public:
+  // `name` may be empty. Keys and signatures must reach OpenSSL's `security_level`.
+  TlsTrust(std::string name, int security_level);
+
+  [[nodiscard]] bool add(X509& authority);
+  [[nodiscard]] bool add(X509_CRL& list);
+
+  // `others` may complete the chain, and may be null.
+  [[nodiscard]] TlsVerdict verify(X509& certificate, STACK_OF(X509) * others, TlsRole holder) const;
+  // Empty unless the name is a DNS name.
+  [[nodiscard]] std::string dns_name() const;
+
+ private:
+  [[nodiscard]] bool has_name(X509& certificate) const;
+
+  std::string name_;
+  OpenSslPointer<X509_STORE> store_;
+};
+
+}  // namespace gossipod::runtime

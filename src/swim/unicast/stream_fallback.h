@@ -1,0 +1,47 @@
+// StreamFallback: moves a member's packets to a TCP connection if datagrams do not reach it.
+//
+// It first asks with a TCP ping whether the member accepts such connections, because memberlist and
+// older releases would log an error for one. The link returns to UDP by itself.
+//
+// Threads: not thread-safe. Allocates only while a member is in doubt.
+#pragma once
+
+#include <vector>
+
+#include "swim/unicast/probes.h"
+
+namespace gossipod::swim {
+
+struct StreamFallbackParts : NodeView {
+  Transmitter& transmitter_;
+  Exchanges& exchanges_;
+  Probes& probes_;
+};
+
+class StreamFallback final : private StreamFallbackParts, private StreamOwner, private ProbeOwner {
+ public:
+  explicit StreamFallback(const StreamFallbackParts& parts) : StreamFallbackParts{parts} {}
+
+  void on_doubt(TimePoint now, const Context::PathDoubt& doubt);
+  // Handles a TCP ping that asks for a packet connection. Returns true if this node accepts one.
+  [[nodiscard]] bool on_request(TimePoint now, const Endpoint& from, const wire::Ping& ping);
+
+ private:
+  struct Question {
+    Endpoint to;
+    TimePoint repeat_from;
+    bool is_open = true;
+  };
+
+  void on_timeout(TimePoint now, const Probe& probe) override { ask(now, probe.target); }
+  void on_opened(const Exchange& exchange) override;
+  void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
+  void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
+
+  void ask(TimePoint now, const IdentityRef& who);
+  void connect(TimePoint now, const IdentityRef& who);
+
+  std::vector<Question> questions_;  // open or recent
+};
+
+}  // namespace gossipod::swim
