@@ -103,7 +103,7 @@ THIRD_PARTY = {
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h", "tests/"),
-    "malloc": ("src/app/wiping_allocator.cc", "src/app/checks/host_lookup.cc"),
+    "malloc": ("src/app/wiping_allocator.cc", "src/app/checks/detached_thread.cc"),
     "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),

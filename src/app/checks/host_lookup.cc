@@ -1,12 +1,12 @@
 #include "app/checks/host_lookup.h"
 
 #include <gossipod/endpoint.h>
-#include <malloc.h>
-#include <pthread.h>
 #include <sys/eventfd.h>
 
 #include <cerrno>
 #include <system_error>
+
+#include "app/checks/detached_thread.h"
 
 namespace gossipod::app {
 namespace {
@@ -18,34 +18,15 @@ Result<std::vector<SocketAddress>> resolve_host(const std::string& host) {
   return SocketAddress::resolve("[" + host + "]:0");
 }
 
-void* run_lookup(void* argument) {
-  const std::unique_ptr<SharedLookup> owner{static_cast<SharedLookup*>(argument)};
-  HostLookup& lookup = **owner;
-  lookup.addresses = resolve_host(lookup.host);
-  lookup.finished = true;
-  eventfd_write(lookup.notice.get(), 1);
-  return nullptr;
-}
-
-// Returns 0 or an errno value. By default, each thread would take 8 MiB of address space for its
-// stack and 64 MiB for a heap of its own.
+// Returns 0 or an errno value.
 int start_lookup_thread(const SharedLookup& lookup) {
-  constexpr std::size_t stack_bytes = std::size_t{256} * 1024;
   lookup->notice = runtime::Fd{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
   if (!lookup->notice) return errno;
-#ifdef M_ARENA_MAX
-  mallopt(M_ARENA_MAX, 4);
-#endif
-  pthread_attr_t attributes;
-  pthread_attr_init(&attributes);
-  pthread_attr_setstacksize(&attributes, stack_bytes);
-  pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
-  auto* const argument = new SharedLookup{lookup};
-  pthread_t thread{};
-  const int error = pthread_create(&thread, &attributes, run_lookup, argument);
-  pthread_attr_destroy(&attributes);
-  if (error != 0) delete argument;
-  return error;
+  return start_detached_thread([lookup] {
+    lookup->addresses = resolve_host(lookup->host);
+    lookup->finished = true;
+    eventfd_write(lookup->notice.get(), 1);
+  });
 }
 
 }  // namespace
