@@ -41,6 +41,7 @@ test  libgtest-dev        -            gtest          GoogleTest
 test  git                 git          -              tests of the project's tools
 test  python3>=3.11       python3      python         tools and tests
 test  python3-cffi        -            cffi           the Python package, in a build for tests
+test  openssl             openssl      openssl        certificates for tests
 test  ccache              -            -              compiler cache; optional without apt
 docs  doxygen             doxygen      -              make reference
 check clang-format        clang-format -              make format
@@ -64,7 +65,6 @@ check prometheus          prometheus   -              scrapes the agent and its 
 check prometheus-alertmanager prometheus-alertmanager - a program built on memberlist
 check haproxy             haproxy      -              finds its servers through the agent's DNS
 check nginx               nginx        -              the same, and a proxy for the status page
-check openssl             openssl      -              a certificate for nginx
 check unbound             unbound      -              forwards the agent's domain
 check bind9-dnsutils      dig          -              queries the agent's DNS
 check curl                curl         -              requests on the agent's Unix socket
