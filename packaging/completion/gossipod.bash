@@ -66,6 +66,7 @@ _gossipod() {
       run:--agent | \
       run:--check | \
       run:--check-http | \
+      run:--check-tls-server-name | \
       run:--check-tcp | \
       run:--check-interval | \
       run:--check-timeout | \
@@ -358,23 +359,23 @@ _gossipod() {
     run)
       COMPREPLY=($(compgen -W '
         --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
-        --trace --fleet --tag --service --agent --keyring-file --check --check-http --check-tcp
-        --check-interval --check-timeout --check-successes --check-failures --probing-interval
-        --ack-timeout --indirect-ack-timeout --indirect-checks --witness-timeout
-        --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
-        --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
-        --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
-        --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
-        --state --state-bytes --state-generation --reconnect-interval --reconnect-timeout
-        --join-retry --dns-servers --key --verify-incoming --verify-outgoing
-        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
-        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
-        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
-        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
-        --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
-        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
-        --excuse-late-turns --help
+        --trace --fleet --tag --service --agent --keyring-file --check --check-http
+        --check-tls-server-name --check-tls-skip-verify --check-tcp --check-interval
+        --check-timeout --check-successes --check-failures --probing-interval --ack-timeout
+        --indirect-ack-timeout --indirect-checks --witness-timeout --refused-timeout --bonds
+        --suspicious-timeout --suspicion-multiplier --suspicion-max-multiplier
+        --health-max-multiplier --gossip-interval --gossip-nodes --eager-gossip
+        --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time --relay-broadcasts
+        --broadcast-bandwidth --push-pull-interval --incarnation-from-clock --state
+        --state-bytes --state-generation --reconnect-interval --reconnect-timeout --join-retry
+        --dns-servers --key --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr
+        --filter-sources --answer-members-only --label --skip-inbound-label-check --compression
+        --packet-bytes --stream-timeout --protocol --delegate-protocol --no-compress --transport
+        --members-max --members-per-source-max --event-queue-bytes --socket-buffer-bytes
+        --memberlist-detector --refusals --private-checks --self-doubt --verification
+        --staggered-probes --flap-damping --early-verdict --adaptive-ack-timeout --last-calls
+        --stream-fallback --buddy --lha-probe --lha-suspicion --on-own-death --level
+        --probe-order --drain-before-judging --excuse-late-turns --help
       ' -- "$word")) ;;
     demo)
       COMPREPLY=($(compgen -W '

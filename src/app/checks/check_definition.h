@@ -20,11 +20,17 @@ struct CheckDefinition {
   std::string method = "GET";
   std::vector<std::pair<std::string, std::string>> headers{};
   std::string body{};
+  bool tls_skip_verify = false;
+  std::string tls_server_name{};  // for SNI and verification; empty: the URL's host
   Duration interval = std::chrono::seconds{10};
   Duration timeout = std::chrono::seconds{5};
   // The number of consecutive results that change the health.
   int success_before_passing = 1;
   int failures_before_critical = 1;
+
+  [[nodiscard]] bool uses_tls() const {
+    return kind == Kind::http && target.starts_with("https://");
+  }
 
   friend bool operator==(const CheckDefinition&, const CheckDefinition&) = default;
 };

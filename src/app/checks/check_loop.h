@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <functional>
 #include <list>
+#include <memory>
 #include <set>
 #include <utility>
 
@@ -15,6 +16,8 @@
 
 namespace gossipod::app {
 
+class TlsContext;
+
 class CheckLoop {
  public:
   CheckLoop();
@@ -22,6 +25,8 @@ class CheckLoop {
   [[nodiscard]] Poller& poller() { return poller_; }
   [[nodiscard]] HostLookups& lookups() { return lookups_; }
   [[nodiscard]] Leftovers& leftovers() { return leftovers_; }
+  // Null until the first HTTPS check sets it.
+  [[nodiscard]] std::shared_ptr<TlsContext>& tls_context() { return tls_context_; }
 
   // Calls `start`, in the order of the requests, once one more run leaves enough descriptors for
   // the rest of the process.
@@ -35,6 +40,7 @@ class CheckLoop {
   Poller poller_;
   HostLookups lookups_;
   Leftovers leftovers_;
+  std::shared_ptr<TlsContext> tls_context_;
   const std::size_t runs_max_;
   std::set<const void*> running_;
   std::list<std::pair<const void*, std::function<void()>>> waiting_;

@@ -6,12 +6,16 @@
 #include "app/checks/check_connection.h"
 #include "app/checks/command_check.h"
 #include "app/checks/http_check.h"
+#include "app/checks/https_check.h"
 
 namespace gossipod::app {
 namespace {
 
 std::unique_ptr<CheckRun> start_run(CheckLoop& loop, const CheckDefinition& check,
                                     const CheckRun::Done& done) {
+#ifdef GOSSIPOD_WITH_TLS
+  if (check.uses_tls()) return start_https_check(loop, check, done);
+#endif
   if (check.kind == CheckDefinition::Kind::http) return start_http_check(loop, check, done);
   if (check.kind == CheckDefinition::Kind::tcp) return start_tcp_check(loop, check, done);
   return start_command_check(loop, check, done);

@@ -1,6 +1,6 @@
 // The HTTP health check: one request, judged by its status code.
 //
-// TLS is not supported, and redirects are not followed.
+// Redirects are not followed.
 #pragma once
 
 #include <gossipod/error.h>
@@ -11,6 +11,7 @@
 
 #include "app/checks/check.h"
 #include "app/checks/check_connection.h"
+#include "app/checks/tls_session.h"
 
 namespace gossipod::app {
 
@@ -22,12 +23,14 @@ struct HttpTarget {
 
 // Parses a URL such as "http://127.0.0.1:8080/health". Fails with invalid_config.
 [[nodiscard]] Result<HttpTarget> parse_http_url(std::string_view url);
-// Validates the URL, the method and the headers.
+// Validates the URL, the method, the headers and the TLS server name.
 [[nodiscard]] Result<void> validate_http_check(const CheckDefinition& check);
 
-// Passes if a complete response with a 2xx status arrives within the timeout.
+// Passes if a complete response with a 2xx status arrives within the timeout. An https URL needs
+// `tls`; see start_https_check().
 [[nodiscard]] std::unique_ptr<CheckRun> start_http_check(CheckLoop& loop,
                                                          const CheckDefinition& check,
-                                                         const CheckRun::Done& done);
+                                                         const CheckRun::Done& done,
+                                                         std::unique_ptr<TlsSession> tls = nullptr);
 
 }  // namespace gossipod::app

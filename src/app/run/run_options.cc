@@ -63,7 +63,13 @@ void RunArguments::declare(CLI::App& app) {
   add_optional(app, "--check", check_,
                "Health check: a shell command that exits with 0 if healthy");
   add_optional(app, "--check-http", check_http_,
-               "Health check: an http:// URL that returns a 2xx status if healthy");
+               "Health check: an HTTP or HTTPS URL that returns a 2xx status if healthy");
+  add_optional(app, "--check-tls-server-name", check_tls_server_name_,
+               "Name that an HTTPS check sends as SNI and verifies")
+      ->type_name("NAME")
+      ->default_str("the URL's host");
+  app.add_flag("--check-tls-skip-verify", check_tls_skip_verify_,
+               "Accept any certificate in an HTTPS check");
   add_optional(app, "--check-tcp", check_tcp_,
                "Health check: a HOST:PORT that accepts connections if healthy");
   app.add_option("--check-interval", check_interval_, "Time between health checks")
@@ -103,12 +109,19 @@ Result<std::optional<CheckDefinition>> RunArguments::check() const {
     chosen_option = option;
     chosen = CheckDefinition{.kind = kind,
                              .target = *target,
+                             .tls_skip_verify = check_tls_skip_verify_,
+                             .tls_server_name = check_tls_server_name_.value_or(""),
                              .interval = *interval,
                              .timeout = *timeout,
                              .success_before_passing = *successes,
                              .failures_before_critical = *failures};
     const auto valid = validate_check(*chosen);
     if (!valid) return option_error(option, valid.error().detail);
+  }
+  if ((check_tls_server_name_ || check_tls_skip_verify_) && !(chosen && chosen->uses_tls())) {
+    return option_error(
+        check_tls_server_name_ ? "--check-tls-server-name" : "--check-tls-skip-verify",
+        "needs --check-http with an https:// URL");
   }
   return chosen;
 }

@@ -46,6 +46,8 @@ class RunArguments {
   std::optional<std::string> check_, check_http_, check_tcp_, check_failures_;
   std::string check_interval_ = "10s", check_timeout_ = "5s";
   std::string check_successes_ = "1";
+  std::optional<std::string> check_tls_server_name_;
+  bool check_tls_skip_verify_ = false;
 };
 
 }  // namespace gossipod::app

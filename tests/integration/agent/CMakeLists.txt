@@ -5,6 +5,9 @@ endif()
 
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_services integration service_test.py)
+if(GOSSIPOD_WITH_TLS)
+  gossipod_agent_test(integration_https_checks integration https_check_test.py)
+endif()
 gossipod_agent_test(integration_failed_leave integration leave_test.py)
 gossipod_agent_test(integration_node_state integration node_state_test.py)
 gossipod_agent_test(integration_agent_seeds integration seed_test.py

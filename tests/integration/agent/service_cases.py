@@ -170,7 +170,7 @@ class ServiceDefinitions(ServiceCase):
             '{"name": "web", "check": {"http": ""}}': "needs 'http', 'tcp', 'args' or 'command'",
             '{"name": "web", "check": {"tcp": "a:1", "command": "true"}}': "in 'checks'",
             '{"name": "web", "check": {"tcp": "127.0.0.1"}}': "PORT",
-            '{"name": "web", "check": {"http": "https://127.0.0.1/"}}': "curl",
+            '{"name": "web", "check": {"http": "ftp://127.0.0.1/"}}': "http://HOST:PORT/PATH",
             '{"name": "web", "check": {"args": "true"}}': "a list of strings",
             r'{"name": "web", "check": {"command": "tr\u0000ue"}}': "without a zero byte",
             r'{"name": "web", "check": {"args": ["tr\u0000ue"]}}': "without a zero byte",

@@ -216,7 +216,7 @@ class Membership(FleetCase):
                 (["--keyring-file=keys"], "--fleet"),
                 (["--fleet", f"--keyring-file={os.devnull}/keys"], "--keyring-file"),
                 (["--check-tcp=8080"], "HOST:PORT"),
-                (["--check-http=https://localhost/"], "curl")):
+                (["--check-http=ftp://localhost/"], "http://HOST:PORT/PATH")):
             answer = self.run_command("run", "--bind=127.0.0.1:0", *arguments, "--", "echo", "up")
             self.assertNotEqual(answer.returncode, 0, answer)
             self.assertEqual(answer.stdout, "")

@@ -95,8 +95,7 @@ constexpr auto consul_service_keys = std::to_array<ConsulKeys>({
 });
 
 constexpr auto consul_check_keys = std::to_array<ConsulKeys>({
-    // The TLS options apply only to checks that are refused for their URL or for another key.
-    {"tls_skip_verify tls_server_name disable_redirects", "", has_no_effect},
+    {"disable_redirects", "", has_no_effect},
     {"script script_args shell",
      "write 'command' for a shell command, or 'args' for a program and its arguments"},
     {"ttl", "use a 'command' that tests the age of a file that the service updates"},

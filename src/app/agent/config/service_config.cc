@@ -37,7 +37,8 @@ constexpr auto service_keys =
     std::to_array<std::string_view>({"name", "id", "port", "address", "tags", "check", "checks"});
 constexpr auto check_keys = std::to_array<std::string_view>(
     {"http", "tcp", "args", "command", "interval", "timeout", "success_before_passing",
-     "failures_before_critical", "method", "header", "body", "name", "id", "notes"});
+     "failures_before_critical", "method", "header", "body", "tls_skip_verify", "tls_server_name",
+     "name", "id", "notes"});
 constexpr auto target_keys = std::to_array<std::string_view>({"http", "tcp", "args", "command"});
 
 std::string shown_text(std::string_view text) {
@@ -94,6 +95,14 @@ class DefinitionReader {
     if (!std::ranges::all_of(list.items, &JsonValue::is_text))
       return must_be(list, key, no_zero_byte);
     for (const JsonValue& item : list.items) target.push_back(item.text);
+  }
+
+  void flag(std::string_view key, bool& target) {
+    const JsonValue* value = find(key);
+    if (value == nullptr) return;
+    if (value->kind != ValueKind::boolean)
+      return must_be(*value, key, "true or false, without quotes");
+    target = value->number != 0;
   }
 
   template <class Number>
@@ -213,6 +222,10 @@ Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) 
   CheckDefinition& check = named.definition;
   read_check_target(reader, object, keys_accepted, check);
   read_check_request(reader, check);
+  if (check.uses_tls()) {  // as in Consul, other checks ignore these keys
+    reader.flag("tls_skip_verify", check.tls_skip_verify);
+    reader.text("tls_server_name", check.tls_server_name);
+  }
   reader.duration("interval", check.interval);
   reader.duration("timeout", check.timeout);
   reader.number("success_before_passing", check_threshold_max, check.success_before_passing);

@@ -63,6 +63,8 @@ SettingJson check_settings_json(const NamedCheck& named) {
   if (check.kind == CheckDefinition::Kind::http) json["method"] = check.method;
   for (const auto& [name, value] : check.headers) json["header"][name].push_back("<hidden>");
   if (!check.body.empty()) json["body"] = "<hidden>";
+  if (check.uses_tls()) json["tls_skip_verify"] = check.tls_skip_verify;
+  if (!check.tls_server_name.empty()) json["tls_server_name"] = check.tls_server_name;
   json["interval"] = to_text(check.interval);
   json["timeout"] = to_text(check.timeout);
   json["success_before_passing"] = check.success_before_passing;

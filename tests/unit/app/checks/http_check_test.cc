@@ -33,9 +33,18 @@ TEST(HttpCheck, AcceptsHttpUrls) {
   EXPECT_EQ(read("http://web.example/"), "web.example:80 as web.example /");
 }
 
+TEST(HttpCheck, HttpsUrlsNeedABuildWithTls) {
+#ifdef GOSSIPOD_WITH_TLS
+  EXPECT_EQ(read("https://web.example/a"), "web.example:443 as web.example /a");
+  EXPECT_EQ(read("https://[::1]:8443"), "::1:8443 as [::1]:8443 /");
+#else
+  EXPECT_NE(read("https://web.example/a").find("-DGOSSIPOD_TLS=ON"), std::string::npos);
+#endif
+}
+
 TEST(HttpCheck, RejectsOtherUrls) {
   for (const std::string_view url :
-       {"", "127.0.0.1:80/", "https://127.0.0.1/", "HTTP://127.0.0.1/", "http://", "http:///path",
+       {"", "127.0.0.1:80/", "https://", "HTTP://127.0.0.1/", "http://", "http:///path",
         "http://10.0.0/", "http://a,b/", "http://127.0.0.1:0/", "http://127.0.0.1:99999/",
         "http://me@127.0.0.1/", "http://[::1/", "http://127.0.0.1/a b",
         "http://127.0.0.1/\r\nX: y"}) {
