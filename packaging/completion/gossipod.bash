@@ -46,6 +46,12 @@ _gossipod() {
       node:--dns-servers | \
       node:--key | \
       node:--cidr | \
+      node:--accept-transports | \
+      node:--tls-ca-file | \
+      node:--tls-cert-file | \
+      node:--tls-key-file | \
+      node:--tls-crl-file | \
+      node:--tls-server-name | \
       node:--label | \
       node:--packet-bytes | \
       node:--stream-timeout | \
@@ -98,6 +104,12 @@ _gossipod() {
       run:--dns-servers | \
       run:--key | \
       run:--cidr | \
+      run:--accept-transports | \
+      run:--tls-ca-file | \
+      run:--tls-cert-file | \
+      run:--tls-key-file | \
+      run:--tls-crl-file | \
+      run:--tls-server-name | \
       run:--label | \
       run:--packet-bytes | \
       run:--stream-timeout | \
@@ -176,6 +188,12 @@ _gossipod() {
       agent:-push-pull-interval | \
       agent:-state-bytes | \
       agent:-state-generation | \
+      agent:-accept-transports | \
+      agent:-tls-ca-file | \
+      agent:-tls-cert-file | \
+      agent:-tls-key-file | \
+      agent:-tls-crl-file | \
+      agent:-tls-server-name | \
       agent:-members-max | \
       agent:-members-per-source-max | \
       agent:-event-queue-bytes | \
@@ -298,6 +316,10 @@ _gossipod() {
       run:--drain-before-judging | \
       run:--excuse-late-turns)
       COMPREPLY=($(compgen -W 'on off' -- "$word")); return ;;
+    node:--packet-transport | \
+      run:--packet-transport | \
+      agent:-packet-transport)
+      COMPREPLY=($(compgen -W 'udp tcp tls' -- "$word")); return ;;
     node:--transport | \
       run:--transport | \
       agent:-io-backend | \
@@ -347,14 +369,15 @@ _gossipod() {
         --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
         --state --state-bytes --state-generation --reconnect-interval --reconnect-timeout
         --join-retry --dns-servers --key --verify-incoming --verify-outgoing
-        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --label
-        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
-        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
-        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
-        --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
-        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
-        --excuse-late-turns --help
+        --refuse-encryption-v0 --cidr --filter-sources --answer-members-only --packet-transport
+        --accept-transports --tls-ca-file --tls-cert-file --tls-key-file --tls-crl-file
+        --tls-server-name --label --skip-inbound-label-check --compression --packet-bytes
+        --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
+        --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
+        --refusals --private-checks --self-doubt --verification --staggered-probes
+        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
+        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
+        --drain-before-judging --excuse-late-turns --help
       ' -- "$word")) ;;
     run)
       COMPREPLY=($(compgen -W '
@@ -369,13 +392,15 @@ _gossipod() {
         --broadcast-bandwidth --push-pull-interval --incarnation-from-clock --state
         --state-bytes --state-generation --reconnect-interval --reconnect-timeout --join-retry
         --dns-servers --key --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr
-        --filter-sources --answer-members-only --label --skip-inbound-label-check --compression
-        --packet-bytes --stream-timeout --protocol --delegate-protocol --no-compress --transport
-        --members-max --members-per-source-max --event-queue-bytes --socket-buffer-bytes
-        --memberlist-detector --refusals --private-checks --self-doubt --verification
-        --staggered-probes --flap-damping --early-verdict --adaptive-ack-timeout --last-calls
-        --stream-fallback --buddy --lha-probe --lha-suspicion --on-own-death --level
-        --probe-order --drain-before-judging --excuse-late-turns --help
+        --filter-sources --answer-members-only --packet-transport --accept-transports
+        --tls-ca-file --tls-cert-file --tls-key-file --tls-crl-file --tls-server-name --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --private-checks --self-doubt --verification --staggered-probes --flap-damping
+        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
+        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
+        --excuse-late-turns --help
       ' -- "$word")) ;;
     demo)
       COMPREPLY=($(compgen -W '
@@ -407,12 +432,13 @@ _gossipod() {
         -health-max-multiplier -gossip-interval -gossip-nodes -eager-gossip
         -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time -relay-broadcasts
         -broadcast-bandwidth -push-pull-interval -incarnation-from-clock -state -state-bytes
-        -state-generation -io-backend -body -members-max -members-per-source-max
-        -event-queue-bytes -socket-buffer-bytes -memberlist-detector -refusals
-        -confirmation-probes -private-checks -isolation-detection -self-doubt -verification
-        -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout -final-probes
-        -last-calls -stream-fallback -buddy-system -lha-probe -lha-suspicion -on-own-death
-        -level -probe-order -drain-before-judging -excuse-late-turns -help-all
+        -state-generation -packet-transport -accept-transports -tls-ca-file -tls-cert-file
+        -tls-key-file -tls-crl-file -tls-server-name -io-backend -body -members-max
+        -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
+        -refusals -confirmation-probes -private-checks -isolation-detection -self-doubt
+        -verification -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout
+        -final-probes -last-calls -stream-fallback -buddy-system -lha-probe -lha-suspicion
+        -on-own-death -level -probe-order -drain-before-judging -excuse-late-turns -help-all
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '

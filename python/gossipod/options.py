@@ -69,6 +69,15 @@ class Options(TypedDict, total=False):
     filter_sources: bool
     answer_members_only: bool
 
+    # Transport and TLS
+    packet_transport: Literal["udp", "tcp", "tls"]
+    accept_transports: str
+    tls_ca_file: str | bytes
+    tls_cert_file: str | bytes
+    tls_key_file: str | bytes
+    tls_crl_file: str | bytes
+    tls_server_name: str | bytes
+
     # Network protocol
     label: str | bytes
     skip_inbound_label_check: bool

@@ -58,6 +58,10 @@ std::string label_mismatch(Bytes start, const envelope::Envelope& envelope) {
   return they + (ours.empty() ? ", we have none" : ", ours is " + printable_label(ours));
 }
 
+bool is_tls_record(Bytes start) {
+  return start.size() >= 2 && (start[0] == 0x15 || start[0] == 0x16) && start[1] == 3;
+}
+
 std::string label_doubt(const envelope::Envelope& envelope) {
   const std::string& ours = envelope.settings().label;
   if (ours.empty()) return "we have no label, they may have one";

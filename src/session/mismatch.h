@@ -28,5 +28,7 @@ enum class Sealed : std::uint8_t { no, yes, padded };  // padded: encryption ver
 // first bytes, because decryption may have overwritten the rest.
 [[nodiscard]] std::string packet_mismatch(Counter reason, Bytes packet,
                                           const envelope::Envelope& envelope);
+// True if a stream begins with a TLS handshake or alert.
+[[nodiscard]] bool is_tls_record(Bytes start);
 
 }  // namespace gossipod::session

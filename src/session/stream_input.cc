@@ -124,6 +124,9 @@ StreamInput::Status StreamInput::advance() {
 }
 
 bool StreamInput::take_label() {
+  if (is_tls_record(buffer_)) {
+    return fail(Counter::stream_drop_type, "transport mismatch", false, "they use TLS, we do not");
+  }
   std::size_t header = 0;
   switch (envelope_.check_label(buffer_, header)) {
     case envelope::Envelope::LabelCheck::more:

@@ -20,6 +20,7 @@ namespace {
 
 constexpr std::uint8_t tls_alert_record = 0x15;
 constexpr std::uint8_t tls_handshake_record = 0x16;
+constexpr std::array<std::uint8_t, 7> tls_decode_error{tls_alert_record, 3, 3, 0, 2, 2, 50};
 constexpr std::size_t tls_record_bytes_max = 16 << 10;
 // A large message is shared between streams, so each encrypts only so much of it at a time.
 constexpr std::size_t tls_write_bytes = 64 << 10;
@@ -357,18 +358,23 @@ class OpenSslLink final : public TlsLink {
   void fail(TimePoint now, TlsStream& stream, const std::string& reason) {
     if (!stream.has_plaintext) reporter_.count(Counter::tls_handshakes_failed);
     log(now, Fact::Level::warning, stream, reason);
-    if (stream.session && !stream.is_finished) flush(stream, *stream.session);  // the alert
+    if (!stream.session) {  // the alert lets a member without TLS name the cause too
+      link().write(stream.id, std::make_shared<const LargeBytes>(tls_decode_error.begin(),
+                                                                 tls_decode_error.end()));
+    } else if (!stream.is_finished) {
+      flush(stream, *stream.session);
+    }
     remove(stream);
     link().close(stream.id);
     sink().on_stream_failed(now, stream.id, {Errc::protocol, {}, "TLS failed: " + reason});
   }
 
   // The connection has ended during the handshake. Members abandon connections that they no longer
-  // need, so only a server that has sent nothing is worth a warning.
+  // need, and a crash resets them. So only a server that closes in silence is worth a warning.
   void give_up(TimePoint now, TlsStream& stream) {
     const std::string reason =
         "the peer closed the connection before the TLS handshake; it may not use TLS";
-    if (!stream.id.incoming() && !stream.has_input) {
+    if (!stream.id.incoming() && !stream.has_input && stream.input_ended) {
       reporter_.count(Counter::tls_handshakes_failed);
       log(now, Fact::Level::warning, stream, reason);
     }
@@ -382,7 +388,7 @@ class OpenSslLink final : public TlsLink {
     const bool is_in_handshake = stream->state == TlsStream::State::handshake;
     if (is_in_handshake && stream->session && !stream->input.empty()) {
       shake_hands(now, *stream);  // for an alert, or a message that came with the last step
-    } else if (is_in_handshake) {
+    } else if (is_in_handshake && stream->input_ended) {
       give_up(now, *stream);
     }
     if (stream->is_gone) return false;

@@ -1,4 +1,4 @@
-# Sessions are played by doubles here, so nothing above base is linked.
+# Sessions are played by doubles here, so nothing above wire is linked.
 set(sources deadline_heap_test.cc driver_test.cc entropy_test.cc reactor/alarm_clock_test.cc
             reactor/handler_memory_test.cc sockets/lingerers_test.cc sockets/segmentation_test.cc
             sockets/sleep_test.cc)
@@ -9,7 +9,7 @@ if(GOSSIPOD_WITH_IO_URING)
   list(APPEND sources io_uring/buffer_pool_test.cc)
 endif()
 gossipod_test(unit_runtime
-  USES base
+  USES wire
   LINKS gossipod_runtime_objects gossipod_heap_calls Threads::Threads
   SOURCES ${sources}
   LABELS unit)
