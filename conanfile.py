@@ -14,7 +14,7 @@ from conan.tools.files import copy
 from conan.tools.gnu import PkgConfigDeps
 from conan.tools.system.package_manager import Apt
 
-PARTS = ("io_uring", "cares", "re2", "asio")
+PARTS = ("io_uring", "cares", "re2", "asio", "tls")
 
 
 class Gossipod(ConanFile):
@@ -72,7 +72,7 @@ class Gossipod(ConanFile):
     def system_requirements(self) -> None:
         if self.options.system_dependencies:
             packages = {"io_uring": "liburing-dev", "cares": "libc-ares-dev", "re2": "libre2-dev",
-                        "asio": "libasio-dev"}
+                        "asio": "libasio-dev", "tls": "libssl-dev"}
             Apt(self).install(["libssl-dev", "zlib1g-dev", "pkg-config",
                                *(packages[part] for part in PARTS if self.options.get_safe(part))])
 

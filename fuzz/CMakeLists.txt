@@ -2,6 +2,8 @@
 gossipod_fuzz(fuzz_msgpack USES wire SOURCES fuzz_msgpack.cc)
 gossipod_fuzz(fuzz_packet USES wire SOURCES fuzz_packet.cc)
 gossipod_fuzz(fuzz_stream USES wire SOURCES fuzz_stream.cc)
+gossipod_fuzz(fuzz_packet_frame USES wire SOURCES fuzz_packet_frame.cc)
+gossipod_fuzz(fuzz_framed_link USES runtime SOURCES fuzz_framed_link.cc)
 gossipod_fuzz(fuzz_envelope USES envelope SOURCES fuzz_envelope.cc)
 gossipod_fuzz(fuzz_node USES session SOURCES fuzz_node.cc)
 gossipod_fuzz(fuzz_session_packet USES session SOURCES fuzz_session_packet.cc)

@@ -26,7 +26,7 @@ build ninja-build         ninja        ninja          what CMake drives
 build pkg-config          pkg-config   pkg-config     finds c-ares, liburing and RE2
 build libasio-dev         -            asio           the Asio backend; headers only
 build liburing-dev        -            liburing       the io_uring backend
-build libssl-dev>=3       -            openssl        AES-GCM
+build libssl-dev>=3       -            openssl        AES-GCM and TLS
 build libzstd-dev         -            -              static linking: OpenSSL may need it
 build libc-ares-dev       -            c-ares         host names of seeds
 build libre2-dev          -            re2            filters of Serf's queries

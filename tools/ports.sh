@@ -70,7 +70,7 @@ build() {  # build <folder> <target ...>
   cmake --build "$1" --parallel "$jobs" --target "${@:2}" >"$work/log" 2>&1
 }
 
-# configure_ours <libcrypto> <libz> <libcares> <CMake arguments ...>
+# configure_ours <libcrypto> <libz> <libcares> <CMake arguments ...>: libssl is beside libcrypto.
 configure_ours() {
   local pc=$tree/usr/lib/pkgconfig
   mkdir -p "$pc"
@@ -79,7 +79,8 @@ configure_ours() {
   PKG_CONFIG_LIBDIR=$pc configure . "$work/build" -DGOSSIPOD_COMMAND=OFF -DGOSSIPOD_EXAMPLES=OFF \
     -DGOSSIPOD_WERROR=ON -DGOSSIPOD_ASIO=ON "-DGOSSIPOD_ASIO_INCLUDE=$tree/usr/include" \
     "-DOPENSSL_INCLUDE_DIR=$tree/usr/include" "-DZLIB_INCLUDE_DIR=$tree/usr/include" \
-    "-DOPENSSL_CRYPTO_LIBRARY=$1" "-DOPENSSL_SSL_LIBRARY=$1" "-DZLIB_LIBRARY=$2" "${@:4}"
+    "-DOPENSSL_CRYPTO_LIBRARY=$1" "-DOPENSSL_SSL_LIBRARY=${1/libcrypto./libssl.}" \
+    "-DZLIB_LIBRARY=$2" "${@:4}"
 }
 
 # --- Libraries -----------------------------------------------------------------------------------
@@ -117,7 +118,7 @@ take_musl() {
   local libraries from
   libraries=$tree/usr/lib from=/usr/lib/$(c++ -print-multiarch)
   take_library_headers
-  cp "$from/libcrypto.a" "$from/libz.a" "$libraries/"
+  cp "$from/libcrypto.a" "$from/libssl.a" "$from/libz.a" "$libraries/"
   "$work/bin/cc" -O1 -c tests/distribution/ports/on_musl.c -o "$work/on_musl.o" \
     >"$work/log" 2>&1 &&
     "$work/bin/ar" r "$libraries/libcrypto.a" "$work/on_musl.o" >"$work/log" 2>&1 &&

@@ -6,7 +6,7 @@ COPY tools/deps.sh tools/
 RUN tools/deps.sh build
 COPY . .
 RUN cmake --preset release -DGOSSIPOD_EXAMPLES=OFF -DGOSSIPOD_ASIO=ON -DGOSSIPOD_CARES=ON \
-      -DGOSSIPOD_RE2=ON -DGOSSIPOD_OUTLETS=ON \
+      -DGOSSIPOD_RE2=ON -DGOSSIPOD_TLS=ON -DGOSSIPOD_OUTLETS=ON \
  && cmake --build build/release --target gossipod_command --parallel "$(nproc)" \
  && install -s build/release/bin/gossipod /gossipod
 # Lists the packages of the shared libraries that the program needs.

@@ -10,7 +10,7 @@ target_link_libraries(gossipod_vectors
 gossipod_test(golden_wire
   USES wire vectors
   SOURCES messages_test.cc decode_test.cc packets_test.cc lzw_test.cc streams_test.cc
-          multicast_frame_test.cc state_frame_test.cc
+          multicast_frame_test.cc packet_frame_test.cc state_frame_test.cc
   LABELS golden)
 
 gossipod_test(golden_envelope

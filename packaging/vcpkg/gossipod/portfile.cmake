@@ -8,6 +8,7 @@ vcpkg_check_features(OUT_FEATURE_OPTIONS FEATURE_OPTIONS
     cares GOSSIPOD_CARES
     io-uring GOSSIPOD_IO_URING
     re2 GOSSIPOD_RE2
+    tls GOSSIPOD_TLS
     tool GOSSIPOD_COMMAND
 )
 vcpkg_cmake_configure(

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """builds_test.py VARIANT: builds the library as few do it, and runs a small program on it.
 
-  without_io_uring     no liburing: a node that is asked to run on it says why it cannot
+  without_io_uring     no liburing and no libssl: a node that needs one says why it cannot run
   without_exceptions   the preset no-exceptions: a handler that throws ends the program
 """
 
@@ -47,7 +47,8 @@ def build(options, variant, *how):
 def without_io_uring(options):
     done = build(options, "without_io_uring", "-S", ROOT, "-G", "Ninja",
                  "-DCMAKE_BUILD_TYPE=Release", "-DGOSSIPOD_IO_URING=OFF", "-DGOSSIPOD_TESTS=OFF",
-                 "-DGOSSIPOD_EXAMPLES=OFF", "-DGOSSIPOD_SIM=OFF", "-DGOSSIPOD_COMMAND=OFF")
+                 "-DGOSSIPOD_EXAMPLES=OFF", "-DGOSSIPOD_SIM=OFF", "-DGOSSIPOD_COMMAND=OFF",
+                 "-DGOSSIPOD_TLS=OFF")
     return done, done.returncode == 0 and done.stdout == "runs on asio\n"
 
 

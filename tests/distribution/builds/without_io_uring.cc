@@ -26,6 +26,13 @@ int main() {
     std::printf("asked for io_uring: %s\n", fast ? "runs" : to_string(fast.error()).c_str());
     return 1;
   }
+  Config secure = config(Body::automatic);
+  secure.packet_transport = PacketTransport::tls;
+  secure.tls_ca_file = secure.tls_cert_file = secure.tls_key_file = "member.pem";
+  if (const auto tls = Gossipod::start(secure); tls || tls.error().code != Errc::unsupported) {
+    std::printf("asked for TLS: %s\n", tls ? "runs" : to_string(tls.error()).c_str());
+    return 1;
+  }
   const auto any = Gossipod::start(config(Body::automatic));
   if (!any) {
     std::printf("%s\n", to_string(any.error()).c_str());

@@ -12,6 +12,14 @@ NAMES = {
 }
 
 
+def describe(info, library, target, module):
+    info.includedirs = []
+    info.libdirs = []
+    info.system_libs = [library]
+    info.set_property("cmake_target_name", target)
+    info.set_property("pkg_config_name", module)
+
+
 class StandIn(ConanFile):
     package_type = "static-library"
 
@@ -20,9 +28,10 @@ class StandIn(ConanFile):
             self.cpp_info.includedirs = ["/usr/include"]
             return
         library, package, target, module = NAMES[self.name]
-        self.cpp_info.includedirs = []
-        self.cpp_info.libdirs = []
-        self.cpp_info.system_libs = [library]
         self.cpp_info.set_property("cmake_file_name", package)
-        self.cpp_info.set_property("cmake_target_name", target)
-        self.cpp_info.set_property("pkg_config_name", module)
+        if self.name != "openssl":
+            describe(self.cpp_info, library, target, module)
+            return
+        describe(self.cpp_info.components["crypto"], library, target, module)
+        describe(self.cpp_info.components["ssl"], "ssl", "OpenSSL::SSL", "libssl")
+        self.cpp_info.components["ssl"].requires = ["crypto"]

@@ -1,6 +1,6 @@
-# One contract for every body. They need nothing of the layers above, so only theirs is linked.
+# One contract for every body. They need nothing of the layers above, so only theirs and wire are linked.
 gossipod_test(conformance
-  USES base
+  USES wire
   LINKS gossipod_runtime_objects Threads::Threads
   SOURCES accept_errors_test.cc bodies.cc datagrams_test.cc kept_streams_test.cc loop_test.cc
           socket_faults_test.cc streams_test.cc virtual_faults_test.cc virtual_test.cc
