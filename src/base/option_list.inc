@@ -181,7 +181,8 @@ OPTION(adaptive_ack_timeout, mechanisms, any,
 OPTION(last_calls, mechanisms, any,
        "Send final probes before a suspicion expires, and keep a suspect that answers")
 OPTION(stream_fallback, mechanisms, any,
-       "Ping over TCP when UDP fails, so that UDP loss alone causes no suspicion")
+       "When UDP fails, ping over TCP and send packets over TCP, so that UDP loss alone causes no "
+       "suspicion and no lost broadcast")
 OPTION(buddy_system, mechanisms, any, "Lifeguard: notify a suspect of the suspicion in the ping")
 DERIVED(lha_probe, mechanisms, any,
         "Lifeguard: stretch probe timing by local health. Off sets the health multiplier to 1",

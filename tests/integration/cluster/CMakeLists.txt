@@ -17,6 +17,13 @@ gossipod_test(integration_state
   BODIES ${gossipod_bodies}
   LABELS integration threads)
 target_include_directories(integration_state PRIVATE ${PROJECT_SOURCE_DIR}/sim)
+if(GOSSIPOD_WITH_TLS)
+  gossipod_test(integration_transports
+    USES cluster
+    SOURCES test_authority.cc tls_test.cc transports_test.cc
+    BODIES ${gossipod_bodies}
+    LABELS integration threads)
+endif()
 gossipod_test(integration_steady_state
   USES cluster
   LINKS gossipod_heap_calls

@@ -29,6 +29,24 @@ void expect_bad(std::initializer_list<Bad> rows) {
   }
 }
 
+TEST(ConfigErrors, Transports) {
+  expect_bad({
+      {"accept_transports", "\"quic\": must be udp, tcp or tls",
+       [](auto& b) { b.with_accept_transports("udp,quic"); }},
+      {"tls_ca_file", "missing: TLS needs it",
+       [](auto& b) { b.with_packet_transport(PacketTransport::tls); }},
+      {"tls_key_file", "missing: TLS needs it",
+       [](auto& b) {
+         b.with_accept_transports("tls").with_tls_ca_file("a").with_tls_cert_file("b");
+       }},
+      {"packet_transport",
+       "must be tls, or accept_transports must list tls, because tls_cert_file is set",
+       [](auto& b) { b.with_tls_cert_file("a.pem"); }},
+      {"tls_ca_file", "must not have control characters",
+       [](auto& b) { b.with_tls_ca_file("ca.pem\r"); }},
+  });
+}
+
 TEST(ConfigErrors, Identity) {
   const auto nameless = ConfigBuilder{}.build();
   ASSERT_FALSE(nameless);

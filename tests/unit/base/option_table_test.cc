@@ -13,6 +13,8 @@ std::string applied(const Option& option, const Value& value) {
   ConfigBuilder builder;
   const auto set = option.set(builder.with_name("a"), value);
   if (!set) return to_string(set.error());
+  if (value == Value{"tls"})
+    builder.with_tls_ca_file("a").with_tls_cert_file("b").with_tls_key_file("c");
   const auto config = builder.build();
   return config ? option.show(*config) : to_string(config.error());
 }

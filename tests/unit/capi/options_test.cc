@@ -54,6 +54,9 @@ std::string described(const Config& config) {
   for (const Prefix& prefix : config.allowed) add(to_string(prefix));
   add(config.filter_sources, config.answer_members_only, number(config.body), config.members_max,
       config.members_per_source_max, config.event_queue_bytes, config.socket_buffer_bytes);
+  for (const PacketTransport transport : config.accept_transports) add(number(transport));
+  add(number(config.packet_transport), config.tls_ca_file, config.tls_cert_file,
+      config.tls_key_file, config.tls_crl_file, config.tls_server_name);
   return out.str();
 }
 
@@ -147,6 +150,13 @@ std::vector<Row> rows() {
       {"allowed", "10.0.0.0/8", [](B& b) { b.with_allowed("10.0.0.0/8"); }, {}},
       {"filter_sources", "false", [](B& b) { b.with_filter_sources(false); }, 0},
       {"answer_members_only", "on", [](B& b) { b.with_answer_members_only(true); }, 1},
+      {"packet_transport", "tcp", [](B& b) { b.with_packet_transport(PacketTransport::tcp); }, {}},
+      {"accept_transports", "udp,tcp", [](B& b) { b.with_accept_transports("udp, tcp"); }, {}},
+      {"tls_ca_file", "ca.pem", [](B& b) { b.with_tls_ca_file("ca.pem"); }, {}},
+      {"tls_cert_file", "a.pem", [](B& b) { b.with_tls_cert_file("a.pem"); }, {}},
+      {"tls_key_file", "a.key", [](B& b) { b.with_tls_key_file("a.key"); }, {}},
+      {"tls_crl_file", "crl.pem", [](B& b) { b.with_tls_crl_file("crl.pem"); }, {}},
+      {"tls_server_name", "a.test", [](B& b) { b.with_tls_server_name("a.test"); }, {}},
       {"body", "asio", [](B& b) { b.with_body(Body::asio); }, {}},
       {"io_backend", "asio", [](B& b) { b.with_body(Body::asio); }, {}},
       {"watch_connections", "1", [](B& b) { b.with_bonds(1); }, 1},

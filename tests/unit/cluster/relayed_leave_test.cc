@@ -7,6 +7,8 @@
 #include <memory>
 #include <string>
 
+#include "support/without_fallback.h"
+
 namespace gossipod {
 namespace {
 
@@ -18,6 +20,7 @@ class RelayedLeave : public testing::Test {
   Gossipod start(const std::string& digit, bool eager, bool relays = true) {
     Components components;
     components.loop = network;
+    components.link_factory = link_factory;
     auto config = ConfigBuilder{}.with_name("node" + digit).with_addr("10.0.0." + digit);
     config.with_watch_connections(false);  // they would reveal a restart
     auto node = *Gossipod::start(
@@ -45,6 +48,7 @@ class RelayedLeave : public testing::Test {
   }
 
   std::shared_ptr<VirtualLoop> network = std::make_shared<VirtualLoop>();
+  LinkFactory link_factory;
   Endpoint from = *Endpoint::from_ip("10.0.0.2", 7946);
   Endpoint to = *Endpoint::from_ip("10.0.0.3", 7946);
 };
@@ -59,7 +63,18 @@ TEST_F(RelayedLeave, LearnsOverTcpThatAMemberHasNoMulticast) {
   expect_leave_with_relay(false);
 }
 
+TEST_F(RelayedLeave, FallsBackToTcpForAMemberWithMulticast) {
+  network->cut_datagrams(from, to);
+  const Gossipod relay = start("1", true, /*relays=*/false);
+  Gossipod sender = start("2", true);
+  Gossipod receiver = start("3", true);
+  ASSERT_TRUE(sender.broadcast("x"));
+  EXPECT_TRUE(sender.leave(5s));
+  EXPECT_EQ(count_messages(receiver), 1U);
+}
+
 TEST_F(RelayedLeave, FailsIfOnlyPingsReachAMemberWithMulticast) {
+  link_factory = test::link_without_fallback();
   network->cut_datagrams(from, to);
   const Gossipod relay = start("1", true, /*relays=*/false);
   Gossipod sender = start("2", true);

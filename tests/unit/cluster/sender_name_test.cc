@@ -10,6 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "support/without_fallback.h"
+
 namespace gossipod {
 namespace {
 
@@ -39,7 +41,9 @@ class SenderName : public testing::Test {
   }
   // The origin cannot reach the last member directly. Sizes go up to the limit.
   void expect_origin_behind_relay(const std::string& name) {
-    Gossipod& origin = start(name);
+    Components direct_only;
+    direct_only.link_factory = test::link_without_fallback();
+    Gossipod& origin = start(name, direct_only);
     start("relay");
     Gossipod& far = start("far");
     join_all();

@@ -82,6 +82,7 @@ TEST_F(SerfDelivery, ABurstArrivesWhole) {
 
 // Push-pulls deliver events ahead of their retransmission, which then is older than the history.
 TEST_F(SerfDelivery, EventsArriveOnceDespiteLossAndFrequentPushPulls) {
+  disable_fallback();
   config.with_push_pull_interval(300ms);
   start_cluster(5);
   for (int member = 1; member < 5; ++member, pass(10ms)) ASSERT_TRUE(send(member));
@@ -114,6 +115,7 @@ TEST_F(SerfDelivery, EventsLargerThanAPacketDoNotWaitForAPushPull) {
 }
 
 TEST_F(SerfDelivery, ARepeatedJoinSkipsNoEventInFlight) {
+  disable_fallback();
   start_cluster(3);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 3).endpoint);
   loop->cut_datagrams(seen(1, 2).endpoint, seen(1, 3).endpoint);
@@ -154,6 +156,7 @@ TEST_F(SerfDelivery, APushPullThatOvertakesADirectEventDoesNotMakeItTooOld) {
 }
 
 TEST_F(SerfDelivery, AMemberWithBlockedUdpNeitherThrottlesASenderNorCausesWarnings) {
+  disable_fallback();
   for (const bool known : {true, false}) {
     nodes.clear();
     sent = 0;
@@ -199,6 +202,7 @@ TEST_F(SerfDelivery, ALeaveSucceedsWhileTheApplicationKeepsSending) {
 }
 
 TEST_F(SerfDelivery, ASendThatStillWaitsFailsWhenTheLeaveEnds) {
+  disable_fallback();
   config.with_broadcast_bandwidth(4'096);
   start_cluster(2);
   saturate();
@@ -259,6 +263,7 @@ TEST_F(SerfDelivery, KeyOperationsWorkWhileEventsAndQueriesAreRefused) {
 }
 
 TEST_F(SerfDelivery, AQueryIsNotRunAfterItsTimeout) {
+  disable_fallback();
   start_cluster(2);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 2).endpoint);
   EXPECT_TRUE(n(1).query("short", "", {.timeout = 1s}));
@@ -270,6 +275,7 @@ TEST_F(SerfDelivery, AQueryIsNotRunAfterItsTimeout) {
 }
 
 TEST_F(SerfDelivery, ADelayedQueryHasOnlyTheRestOfItsTimeout) {
+  disable_fallback();
   start_cluster(2);
   EXPECT_TRUE(send(1));  // the next message is not gossiped as well
   pass(5ms);
@@ -326,6 +332,7 @@ TEST_F(SerfDelivery, AWaitingBroadcastThatIsCancelledOrStoppedIsNeverSent) {
 }
 
 TEST_F(SerfDelivery, AMemberIsNotifiedOfWhatItMissedInAPartition) {
+  disable_fallback();
   config.with_push_pull_interval(0s);
   start_cluster(2);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 2).endpoint);
@@ -350,6 +357,7 @@ TEST_F(SerfDelivery, ASeedThatHasLeftIsNotMistakenForTheJoinerItself) {
 }
 
 TEST_F(SerfDelivery, MissedNamesTheSenderAlthoughItsAddressIsReused) {
+  disable_fallback();
   config.with_push_pull_interval(0s);
   start_cluster(3);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 3).endpoint);

@@ -39,6 +39,7 @@ TEST(SerfMissed, AnOverflowOfTheNodesMessagesIsReportedOnce) {
 }
 
 TEST_F(SerfEvents, AreForwardedImmediately) {
+  disable_fallback();
   start_cluster(4);
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 4).endpoint);
   EXPECT_TRUE(n(1).event("deploy", ""));

@@ -284,6 +284,7 @@ TEST_F(SerfKeys, UseIsRefusedIfAMemberThatOnlyItsSeedKnowsLacksTheKey) {
 
 // The seeds know equally many members, but not the same ones.
 TEST_F(SerfKeys, ARotationReachesMembersThatHaveJustJoinedThroughDifferentSeeds) {
+  disable_fallback();
   for (int round = 0; round < 20; ++round) {
     nodes.clear();
     start_cluster(7);
@@ -306,6 +307,7 @@ TEST_F(SerfKeys, ARotationReachesMembersThatHaveJustJoinedThroughDifferentSeeds)
 
 // All members, even its seed, list it as left until its refutation arrives.
 TEST_F(SerfKeys, ARotationReachesAMemberThatHasJustReturned) {
+  disable_fallback();
   for (const int last : {2, 3}) {
     nodes.clear();
     start_cluster(last);
@@ -328,6 +330,7 @@ TEST_F(SerfKeys, ARotationReachesAMemberThatHasJustReturned) {
 
 // The others' record of its leave overrides the join, until the member hears of it and refutes it.
 TEST_F(SerfKeys, ARotationReachesAMemberThatHasReturnedThroughASeedThatNeverKnewIt) {
+  disable_fallback();
   for (int round = 0; round < 40; ++round) {
     nodes.clear();
     start_cluster(3);
@@ -589,6 +592,7 @@ TEST_F(SerfKeys, AChangeThatIsStillRunningReachesAJoiner) {
 }
 
 TEST_F(SerfKeys, AChangeThatIsStillRunningDoesNotUndoALaterOne) {
+  disable_fallback();
   start_cluster(2);
   loop->cut_datagrams(n(2).node().local_endpoint(), n(1).node().local_endpoint());
   SerfAsync::keys(n(1), KeyAction::install, key(1), {},
@@ -645,6 +649,7 @@ TEST_F(SerfKeys, UseNamesTheMembersThatLackTheKey) {
 }
 
 TEST_F(SerfKeys, FailuresNameTheMemberAndTheReason) {
+  disable_fallback();
   const Folder folder;
   options.keyring_path = folder / "absent/keyring";
   start_cluster(2);

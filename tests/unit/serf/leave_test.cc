@@ -222,6 +222,7 @@ TEST_P(Leave, WaitsForAPausedMember) {
 }
 
 TEST_P(Leave, UsesItsTimeoutAndNamesTheMemberThatLacksMessages) {
+  disable_fallback();
   add_members(3);
   for (const int from : {1, 2}) loop->cut_datagrams(at(from), at(3));
   send(7);
@@ -230,6 +231,7 @@ TEST_P(Leave, UsesItsTimeoutAndNamesTheMemberThatLacksMessages) {
 }
 
 TEST_P(Leave, GivesUpSoonOnAMemberThatHasLongBeenUnreachable) {
+  disable_fallback();
   add_members(3);
   for (const int from : {1, 2}) loop->cut_datagrams(at(from), at(3));
   send(1);
@@ -288,6 +290,7 @@ TEST_P(Leave, SucceedsWhenItIsRepeatedAfterTheOutage) {
 }
 
 TEST_P(Leave, IsAcknowledgedThroughTheOnlyReachableMember) {
+  disable_fallback();
   add_members(14);
   for (int other = 2; other <= 14; ++other) {
     if (other != 9) loop->cut_datagrams(at(1), at(other));

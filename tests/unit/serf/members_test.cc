@@ -302,6 +302,7 @@ TEST_F(SerfMembers, LiveMemberRefutesAForceLeave) {
 }
 
 TEST_F(SerfMembers, MissedForceLeaveIsResent) {
+  disable_fallback();
   start_cluster(3);
   for (const int i : {1, 2}) loop->cut_datagrams(seen(1, i).endpoint, seen(1, 3).endpoint);
   EXPECT_TRUE(n(1).force_leave("n3"));

@@ -92,6 +92,7 @@ TEST_F(SerfOldEvents, HostsThatRestartTogetherRunNoOldEvent) {
 }
 
 TEST_F(SerfOldEvents, APushPullThatIsLongInTransitBringsNoOldEvent) {
+  disable_fallback();
   EXPECT_TRUE(start(1).event("deploy", ""));
   pass(100ms);
   start(2);

@@ -63,6 +63,7 @@ TEST_F(SerfQueries, FiltersSelectTheRecipients) {
 }
 
 TEST_F(SerfQueries, RelaysBypassABrokenLink) {
+  disable_fallback();
   start_cluster(4);
   loop->cut_datagrams(n2, seen(1, 1).endpoint);
   const auto query = n(1).query("q", "", {.nodes = {"n2"}, .acks = true, .relay_factor = 5});

@@ -189,6 +189,7 @@ TEST_F(SlowNodeReader, DroppedDirectMessagesAreCounted) {
 }
 
 TEST_F(SlowNodeReader, BroadcastsThatTheSenderGaveUpAreCounted) {
+  disable_fallback();
   start_cluster(2);
   const Endpoint one = n(1).node().local_endpoint();
   const Endpoint two = n(2).node().local_endpoint();

@@ -10,6 +10,8 @@
 #include <string>
 #include <vector>
 
+#include "support/without_fallback.h"
+
 namespace gossipod::serf::test {
 
 using namespace std::chrono_literals;
@@ -26,6 +28,8 @@ class VirtualFleet : public testing::Test {
     parts.loop = loop;
     parts.observer = facts;
   }
+  // For the nodes that are started next.
+  void disable_fallback() { parts.link_factory = gossipod::test::link_without_fallback(); }
   static std::string name(int i) { return "n" + std::to_string(i); }
   static std::string address(int i) { return "10.0.0." + std::to_string(i); }
 

@@ -60,6 +60,7 @@ TEST(AgentConfig, EachKeyChangesItsOwnSettingOnly) {
       if (!lan.empty()) value = '"' + lan + '"';
       if (setting.key == "allowed" || setting.key == "dns_servers")
         value = setting.key == "allowed" ? R"("10.0.0.0/8")" : R"("10.0.0.1")";
+      if (setting.key == "accept_transports") value = R"("tcp")";
     }
     if (setting.holds<bool>()) value = defaults.*std::get<0>(setting.member) ? "false" : "true";
     if (setting.holds<std::int64_t>()) value = "3";

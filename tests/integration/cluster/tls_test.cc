@@ -1,0 +1,92 @@
+// TLS through the C++ API: errors, and the thread that reloads the files.
+#include <gossipod/gossipod.h>
+#include <gossipod/virtual.h>
+#include <gtest/gtest.h>
+
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "test_authority.h"
+#include "world.h"
+
+namespace gossipod::test {
+namespace {
+
+std::filesystem::path folder_of(const Config& config) {
+  return std::filesystem::path{config.tls_cert_file}.parent_path();
+}
+
+TEST(Tls, StartingFailsWithTheOptionAndTheCause) {
+  TestAuthority authority;
+  const Config config = built(authority.secure(quick("anna"), "anna"));
+  authority.issue("anna", -60);
+  const auto expired = Gossipod::start(config);
+  ASSERT_FALSE(expired);
+  EXPECT_EQ(expired.error().code, Errc::invalid_config);
+  EXPECT_EQ(to_string(expired.error()),
+            "tls_cert_file: " + config.tls_cert_file + ": the certificate has expired");
+}
+
+TEST(Tls, AJoinFailsAtOnceWithTheCause) {
+  TestAuthority ours;
+  TestAuthority theirs;
+  const Gossipod anna = started(built(theirs.secure(quick("anna"), "anna")));
+  Gossipod bert = started(built(ours.secure(quick("bert").with_stream_timeout(patience), "bert")));
+  const auto joined = bert.join(address(anna), 2 * patience);
+  ASSERT_FALSE(joined);
+  EXPECT_NE(joined.error().detail.find("unknown CA"), std::string::npos) << joined.error().detail;
+  EXPECT_EQ(anna.members().size(), 1U);
+}
+
+TEST(Tls, NewFilesTakeEffectAndInvalidOnesDoNot) {
+  TestAuthority authority;
+  const Config config = built(authority.secure(quick("anna"), "anna"));
+  Gossipod anna = started(config);
+  EXPECT_LE(anna.stats().tls_expiry, 3600U);
+  authority.issue("anna", 7200);
+  ASSERT_TRUE(eventually([&] { return anna.stats().tls_expiry > 3600; }));
+
+  const std::uint64_t failures = anna.stats()[Counter::tls_reloads_failed];
+  std::filesystem::resize_file(config.tls_key_file, 100);
+  ASSERT_TRUE(eventually([&] { return anna.stats()[Counter::tls_reloads_failed] > failures; }));
+  Gossipod bert = started(built(authority.secure(quick("bert"), "bert")));
+  EXPECT_TRUE(bert.join(address(anna), patience));
+}
+
+TEST(Tls, AChangeOfTheCaEndsTheConnectionsOfOtherMembers) {
+  TestAuthority old_authority;
+  TestAuthority new_authority;
+  const Config config = built(old_authority.secure(quick("anna"), "anna"));
+  const Gossipod anna = started(config);
+  Gossipod bert = started(built(old_authority.secure(quick("bert"), "bert")));
+  ASSERT_TRUE(bert.join(address(anna), patience));
+  ASSERT_TRUE(ping_is_answered(bert, "anna"));
+  new_authority.write(folder_of(config));
+  EXPECT_TRUE(eventually([&] { return anna.members().size() + bert.members().size() == 2; }));
+}
+
+TEST(Tls, WorksInVirtualTimeWithPacketLoss) {
+  TestAuthority authority;
+  const auto loop = std::make_shared<VirtualLoop>(
+      VirtualOptions{.conditions = {.latency_max = 20ms, .loss_per_thousand = 50}});
+  Parts parts;
+  parts.loop = loop;
+  const auto start = [&](const std::string& name, const char* ip) {
+    return started(built(authority.secure(ConfigBuilder{}.with_name(name).with_addr(ip), name)),
+                   parts);
+  };
+  const Gossipod anna = start("anna", "10.0.0.1");
+  Gossipod bert = start("bert", "10.0.0.2");
+  ASSERT_TRUE(bert.join("10.0.0.1", 10s));
+  for (int i = 0; i < 100; ++i) {
+    ASSERT_TRUE(bert.broadcast(std::to_string(i)));
+    loop->run_for(500ms);
+  }
+  ASSERT_TRUE(bert.leave(10s));
+  EXPECT_EQ(anna.stats()[Counter::user_messages_received], 100U);
+  EXPECT_EQ(anna.stats()[Counter::tls_handshakes_failed], 0U);
+}
+
+}  // namespace
+}  // namespace gossipod::test
