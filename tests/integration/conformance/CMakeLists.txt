@@ -1,4 +1,4 @@
-# One contract for every body. They need nothing of the layers above, so only theirs and wire are linked.
+# One contract for every body. They need nothing of the layers above, so those are not linked.
 gossipod_test(conformance
   USES wire
   LINKS gossipod_runtime_objects Threads::Threads
