@@ -10,12 +10,13 @@ from pathlib import Path
 from signal import SIGHUP, SIGKILL
 
 from support.agents import OURS, PATIENCE, Agent, free_address
+from support.certificates import Authority
 from support.waiting import wait_until
 
 KEY = "5K9OtfP7efFrNKe5WCQvXvnaXJ5cWP0SvXiwe0kkjM4="
 TEXTS = {"name": "b", "bind": "127.0.0.1:0", "advertise": "127.0.0.1:7001", "metadata": "m",
          "dns_servers": "127.0.0.1:5353", "key": KEY, "allowed": "127.0.0.0/8", "label": "blue",
-         "delegate_versions": "2:5:5"}
+         "delegate_versions": "2:5:5", "accept_transports": "tcp"}
 
 
 def execute(*words, env=None, config=None):
@@ -57,15 +58,28 @@ def typed(value):
 
 
 class FrontEnds(unittest.TestCase):
+    def value_and_companions(self, option):
+        """Returns a value for the option, and the flags without which it is not valid."""
+        if not option["name"].startswith("tls_"):
+            return other_value(option), []
+        authority = Authority(self.enterContext(tempfile.TemporaryDirectory()))
+        issued = authority.issue("a", ["DNS:a.test"])
+        tls = {"tls_ca_file": authority.cert, "tls_cert_file": issued.cert,
+               "tls_key_file": issued.key, "tls_crl_file": authority.write_crl(),
+               "tls_server_name": "a.test", "packet_transport": "tls"}
+        value = str(tls.pop(option["name"]))
+        return value, [f"--{name.replace('_', '-')}={text}" for name, text in tls.items()]
+
     def test_node_and_run_have_every_option_or_state_why_not(self):
         for option in library_options():
             if option["node"].get("omitted_because") or option["name"] == "bind":
                 continue
             flag = f"--{option['node']['name']}"
-            value = "auto" if flag == "--transport" else typed(other_value(option))
+            value, companions = self.value_and_companions(option)
+            value = "auto" if flag == "--transport" else typed(value)
             for command, *rest in (["node"], ["run", "--", "true"]):
                 self.assertRegex(execute("help", command).stdout, rf"(?m)^  {flag}\s")
-                done = execute(command, "--bind=127.0.0.1:0", f"{flag}={value}", *rest)
+                done = execute(command, "--bind=127.0.0.1:0", f"{flag}={value}", *companions, *rest)
                 self.assertEqual(done.returncode, 0, done)
 
     def test_the_agent_has_every_option_or_states_why_not(self):
@@ -74,11 +88,12 @@ class FrontEnds(unittest.TestCase):
         for option in library_options():
             if option["agent"].get("omitted_because"):
                 continue
-            key, value = option["agent"]["name"], other_value(option)
+            key = option["agent"]["name"]
+            value, more = self.value_and_companions(option)
             flag = flags.get(key, key.replace("_", "-"))
-            for settings in (effective(config={key: value}),
-                             effective(env={f"GOSSIPOD_{key.upper()}": typed(value)}),
-                             effective(f"-{flag}={typed(value)}")):
+            for settings in (effective(*more, config={key: value}),
+                             effective(*more, env={f"GOSSIPOD_{key.upper()}": typed(value)}),
+                             effective(*more, f"-{flag}={typed(value)}")):
                 self.assertEqual(settings[key], "<hidden>" if value == KEY else value, key)
 
     def test_every_front_end_accepts_the_standard_names(self):
