@@ -1,23 +1,27 @@
 #!/usr/bin/env python3
 """Measures one cluster of separate processes: updates, idle cost, crashes and a frozen member.
 
-Takes `measure` or `measure_memberlist`, and prints one line of JSON. The members record the times
-of their events, and this program asks for them afterwards, so it does not delay the events.
+Takes `measure`, `measure_memberlist` or `measure_alertmanager`, and prints one line of JSON. The
+members record the times of their events, and this program asks for them afterwards, so it does not
+delay the events.
 """
 
 import argparse
 import contextlib
 import json
+import resource
 import signal
 import statistics
 import subprocess
 import time
 
 from compare.figures import percentile
-from usage import cpu_ms_per_second, resident_mib
+from usage import anonymous_kib, available_kib, cpu_ms_per_second, resident_mib
 
 POLL_SECONDS = 0.25
 PAUSE_SECONDS = 1.5  # for the gossip about one event to end before the next
+STATUS = ("members", "deaths", "packets", "bytes", "connections", "handshakes")
+CONNECTION_KIB = 48  # an estimate for one end, only to refuse a mesh that would exhaust the memory
 
 
 class RunError(Exception):
@@ -33,6 +37,7 @@ class Member:
             [*command, "--name", name], stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0))
         stack.callback(self.process.kill)
         self.address, _, self.backend = self.read().partition(" ")
+        self.initial_kib = anonymous_kib(self.process.pid)
 
     def read(self) -> str:
         assert self.process.stdout
@@ -50,8 +55,7 @@ class Member:
         return self.read()
 
     def status(self) -> dict[str, int]:
-        return dict(zip(("members", "deaths", "packets", "bytes"),
-                        map(int, self.ask("status").split()), strict=True))
+        return dict(zip(STATUS, map(int, self.ask("status").split()), strict=True))
 
 
 class Cluster:
@@ -59,7 +63,8 @@ class Cluster:
         self.patience: float = args.patience
         self.stopped = 0
         command = [args.program, "member", "--patience", str(args.patience),
-                   *(["--body", args.body] if args.body else [])]
+                   *(["--body", args.body] if args.body else []),
+                   *(["--tls", args.tls] if args.tls else [])]
         self.members = [Member(stack, command, "node-0")]
         for number in range(1, args.nodes):
             time.sleep(1 / args.nodes)  # spreads the probes over their interval
@@ -73,6 +78,24 @@ class Cluster:
 
     def total(self, counter: str) -> int:
         return sum(member.status()[counter] for member in self.members)
+
+    def complete_mesh(self) -> dict[str, float]:
+        """Waits until each member has a packet connection to every other.
+
+        Probes open them one per second. A broadcast of gossipod opens all of its sender's at once.
+        """
+        peers = len(self.members) - 1
+        for member in self.members:
+            begin = time.monotonic()
+            if member.backend:
+                member.ask("broadcast connect")
+            while member.status()["connections"] < peers:
+                if time.monotonic() - begin > self.patience:
+                    raise RunError("failed", f"no full mesh within {self.patience:g} s")
+                time.sleep(POLL_SECONDS / 10)
+        time.sleep(PAUSE_SECONDS)
+        return {"mesh_s": time.monotonic() - self.started,
+                "mesh_handshakes": self.total("handshakes") / 2}  # both ends count each
 
     def delays(self, text: str, since_ns: int, author: Member) -> list[float]:
         """Waits until all other members have seen `text`. Returns the seconds that each took."""
@@ -100,12 +123,15 @@ class Cluster:
     def idle(self, warm_up: float, seconds: float) -> dict[str, float]:
         time.sleep(max(self.started + warm_up - time.monotonic(), 0))
         pids = [member.process.pid for member in self.members]
-        before = {counter: self.total(counter) for counter in ("packets", "bytes")}
+        before = {counter: self.total(counter) for counter in ("packets", "bytes", "handshakes")}
         cpu = statistics.mean(cpu_ms_per_second(pids, seconds))
         traffic = {f"idle_{counter}": (self.total(counter) - start) / seconds / len(pids)
                    for counter, start in before.items()}
+        growth_kib = statistics.mean(anonymous_kib(member.process.pid) - member.initial_kib
+                                     for member in self.members)
         return {"idle_cpu_ms": cpu, "resident_mib": statistics.mean(map(resident_mib, pids)),
-                **traffic}
+                "peer_kib": growth_kib / (len(pids) - 1),
+                "connections": self.total("connections") / len(pids), **traffic}
 
     def stop_one(self, how: signal.Signals) -> float:
         """Returns the seconds until all others have declared the member dead."""
@@ -119,22 +145,28 @@ class Cluster:
 
 
 def measure(args: argparse.Namespace) -> dict[str, float | str]:
+    if args.tls and (needed_kib := args.nodes ** 2 * CONNECTION_KIB) > available_kib():
+        raise RunError("absent", f"needs {needed_kib / (1 << 20):.0f} GiB of free memory")
+    # This process has two pipes per member, and each member a connection per peer.
+    descriptors_max = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (descriptors_max, descriptors_max))
     with contextlib.ExitStack() as stack:
         cluster = Cluster(stack, args)
         backend = cluster.members[0].backend
         return {
             **({"body": backend} if backend else {}),
+            **(cluster.complete_mesh() if args.tls else {}),
             **cluster.updates(args.changes),
             **cluster.idle(args.warm_up, args.idle),
             "kill_all_s": statistics.mean(cluster.stop_one(signal.SIGKILL)
                                           for _ in range(args.kill)),
-            "freeze_all_s": cluster.stop_one(signal.SIGSTOP),
+            **({"freeze_all_s": cluster.stop_one(signal.SIGSTOP)} if args.freeze else {}),
             "false_positives": cluster.total("deaths") - cluster.stopped * len(cluster.members)}
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("program", help="the path of measure or measure_memberlist")
+    parser.add_argument("program", help="the path of the measuring program")
     parser.add_argument("--body", choices=("asio", "io_uring"), help="gossipod's I/O backend")
     parser.add_argument("--nodes", type=int, default=50)
     parser.add_argument("--changes", type=int, default=10, help="metadata updates")
@@ -142,6 +174,9 @@ def main() -> None:
                         help="the least seconds from the last join to the idle window")
     parser.add_argument("--idle", type=float, default=60, help="seconds of the idle window")
     parser.add_argument("--kill", type=int, default=2, help="crashes")
+    parser.add_argument("--freeze", type=int, choices=(0, 1), default=1, help="frozen members")
+    parser.add_argument("--tls", metavar="FOLDER",
+                        help="use mutual TLS, with ca.pem, cert.pem and key.pem in this folder")
     parser.add_argument("--patience", type=float, default=180, help="seconds for each wait")
     args = parser.parse_args()
     if min(args.changes, args.kill, args.idle) <= 0 or args.nodes < args.kill + 3:

@@ -22,6 +22,15 @@ def resident_mib(pid: int) -> float:
     return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("Rss:")[1].split()[0]) / 1024
 
 
+def anonymous_kib(pid: int) -> int:
+    """Resident memory without code and other mapped files."""
+    return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("Anonymous:")[1].split()[0])
+
+
+def available_kib() -> int:
+    return int(Path("/proc/meminfo").read_text().split("MemAvailable:")[1].split()[0])
+
+
 def peak_mib(pid: int) -> float:
     return int(Path(f"/proc/{pid}/status").read_text().split("VmHWM:")[1].split()[0]) / 1024
 

@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 
 constexpr std::string_view fanout_usage =
     "usage: fanout broadcast|send|serf|c|zeromq [--receivers N] [--bytes N] [--seconds SECONDS]\n"
-    "              [--body asio|io_uring] [--keys 0|1]\n";
+    "              [--body asio|io_uring] [--keys 0|1] [--tls CERTIFICATE_FOLDER]\n";
 
 std::size_t message_bytes(const Options& options) {
   return std::max(options.count("bytes", 100), number_bytes);

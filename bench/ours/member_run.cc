@@ -4,7 +4,8 @@
 //   join ADDRESS    ok
 //   update TEXT     the time at which it began to set its metadata to TEXT
 //   seen TEXT       when it saw that metadata, or the death of the member with that name; else 0
-//   status          members, deaths seen, datagrams sent, bytes sent
+//   broadcast TEXT  ok (gossipod only)
+//   status          members, deaths seen, packets sent, bytes sent, packet connections, handshakes
 //
 // Times are nanoseconds of CLOCK_MONOTONIC. The node ends with its input.
 // bench/peer/member_run.go is the same for memberlist.
@@ -22,6 +23,7 @@
 #include "process.h"
 #include "runs.h"
 #include "silent.h"
+#include "tls.h"
 
 namespace gossipod::bench {
 namespace {
@@ -73,12 +75,19 @@ std::string answer_to(const std::string& line, Gossipod& node, Sightings& sighti
     if (!updated) give_up("failed", to_string(updated.error()));
     return std::to_string(begin);
   }
+  if (command == "broadcast") {
+    const auto sent = node.broadcast_within(text, timeout);
+    if (!sent) give_up("failed", to_string(sent.error()));
+    return "ok";
+  }
   if (command == "seen") return std::to_string(sightings.time_of(text));
   if (command != "status") give_up("failed", "no such command: " + command);
   const Stats stats = node.stats();
+  const TlsCounts tls = tls_counts<Counter>(stats);
   return std::to_string(node.members().size()) + " " + std::to_string(sightings.deaths()) + " " +
          std::to_string(stats[Counter::packets_sent]) + " " +
-         std::to_string(stats[Counter::packets_sent_bytes] + stats[Counter::streams_sent_bytes]);
+         std::to_string(stats[Counter::packets_sent_bytes] + stats[Counter::streams_sent_bytes]) +
+         " " + std::to_string(tls.packet_connections) + " " + std::to_string(tls.handshakes);
 }
 
 }  // namespace

@@ -21,8 +21,8 @@ type cluster struct {
 
 func nameOf(node int) string { return fmt.Sprintf("node-%d", node) }
 
-func start(config *memberlist.Config, e *ear) (*memberlist.Memberlist, error) {
-	transport, err := newWire(config)
+func start(o options, config *memberlist.Config, e *ear) (*memberlist.Memberlist, error) {
+	transport, err := newWire(o, config)
 	if err != nil {
 		return nil, err
 	}
@@ -37,7 +37,7 @@ func start(config *memberlist.Config, e *ear) (*memberlist.Memberlist, error) {
 
 func (c *cluster) startNode() {
 	e := newEar(&c.watch, len(c.nodes))
-	list, err := start(c.options.config(nameOf(len(c.nodes))), e)
+	list, err := start(c.options, c.options.config(nameOf(len(c.nodes))), e)
 	if err != nil {
 		figures{}.giveUp("%v", err)
 	}

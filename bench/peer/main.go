@@ -17,6 +17,9 @@ func version() {
 			if module.Path == "github.com/hashicorp/memberlist" {
 				f["memberlist"] = module.Version
 			}
+			if module.Path == "github.com/prometheus/alertmanager" {
+				f["alertmanager"] = module.Version
+			}
 		}
 	}
 	f.print()

@@ -55,7 +55,7 @@ func runMember(o options) {
 	f, e, seen := figures{}, newEar(&watch{}, 0), &sightings{times: map[string]int64{}}
 	config := o.config(o["name"])
 	config.Events = seen
-	node, err := start(config, e)
+	node, err := start(o, config, e)
 	if err != nil {
 		f.giveUp("%v", err)
 	}
@@ -78,8 +78,9 @@ func runMember(o options) {
 		case "seen":
 			fmt.Println(seenAt)
 		case "status":
+			connections, handshakes := tlsCounts()
 			fmt.Println(node.NumMembers(), deaths, sent.packets.Load(),
-				sent.packetBytes.Load()+sent.streamBytes.Load())
+				sent.packetBytes.Load()+sent.streamBytes.Load(), connections, handshakes)
 		default:
 			f.giveUp("no such command: %s", command)
 		}

@@ -42,7 +42,7 @@ func runReliable(o options) {
 	to := &receiver{ear: ear{watch: &w, had: map[string]bool{}}, enough: int64(messages),
 		leave: make(chan struct{}, aheadMost), done: make(chan struct{})}
 	config := o.config("to")
-	transport, err := newWire(config)
+	transport, err := newWire(o, config)
 	if err != nil {
 		f.giveUp("%v", err)
 	}
@@ -52,7 +52,7 @@ func runReliable(o options) {
 		f.giveUp("%v", err)
 	}
 	to.list = receiving
-	sending, err := start(o.config("from"), newEar(&w, 1))
+	sending, err := start(o, o.config("from"), newEar(&w, 1))
 	if err != nil {
 		f.giveUp("%v", err)
 	}

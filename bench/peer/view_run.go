@@ -9,7 +9,7 @@ import (
 func runView(o options) {
 	f := figures{}
 	members := o.count("members", 10000)
-	node, err := start(o.config("alone"), newEar(&watch{}, 0))
+	node, err := start(o, o.config("alone"), newEar(&watch{}, 0))
 	if err != nil {
 		f.giveUp("%v", err)
 	}

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"io"
-	"log"
 	"net"
 	"sync/atomic"
 	"time"
@@ -28,29 +26,26 @@ func (a traffic) minus(b traffic) traffic {
 		a.streamBytes - b.streamBytes}
 }
 
-// memberlist's own transport, counting what goes through it.
+// What listen returns. A build tag selects the implementation.
+type transport interface {
+	memberlist.Transport
+	GetAutoBindPort() int
+}
+
+// A transport that counts what goes through it.
 type wire struct {
-	*memberlist.NetTransport
+	transport
 	streams chan net.Conn
 }
 
-func newWire(config *memberlist.Config) (*wire, error) {
-	quiet := log.New(io.Discard, "", 0)
-	var under *memberlist.NetTransport
-	var err error
-	for attempt := 0; attempt < 20; attempt++ { // the port must be free for both kinds
-		under, err = memberlist.NewNetTransport(&memberlist.NetTransportConfig{
-			BindAddrs: []string{config.BindAddr}, BindPort: 0, Logger: quiet})
-		if err == nil {
-			break
-		}
-	}
+func newWire(o options, config *memberlist.Config) (*wire, error) {
+	under, err := listen(o, config.BindAddr)
 	if err != nil {
 		return nil, err
 	}
 	config.BindPort = under.GetAutoBindPort()
 	config.AdvertisePort = config.BindPort
-	w := &wire{NetTransport: under, streams: make(chan net.Conn)}
+	w := &wire{transport: under, streams: make(chan net.Conn)}
 	go func() {
 		for stream := range under.StreamCh() {
 			w.streams <- countedStream{stream}
@@ -66,7 +61,7 @@ func (w *wire) WriteTo(data []byte, addr string) (time.Time, error) {
 }
 
 func (w *wire) WriteToAddress(data []byte, to memberlist.Address) (time.Time, error) {
-	at, err := w.NetTransport.WriteToAddress(data, to)
+	at, err := w.transport.WriteTo(data, to.Addr)
 	if err == nil {
 		sent.packets.Add(1)
 		sent.packetBytes.Add(int64(len(data)))
@@ -79,7 +74,7 @@ func (w *wire) DialTimeout(addr string, timeout time.Duration) (net.Conn, error)
 }
 
 func (w *wire) DialAddressTimeout(to memberlist.Address, timeout time.Duration) (net.Conn, error) {
-	stream, err := w.NetTransport.DialAddressTimeout(to, timeout)
+	stream, err := w.transport.DialTimeout(to.Addr, timeout)
 	if err != nil {
 		return nil, err
 	}
