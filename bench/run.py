@@ -29,6 +29,8 @@ def options() -> argparse.Namespace:
                         help="the build folder (default: build/bench)")
     parser.add_argument("--filter", default="", metavar="REGEX",
                         help="measure only the jobs of the rows whose key or title matches")
+    parser.add_argument("--section", choices=rows.SECTIONS,
+                        help="measure only this section; --write then keeps the rest of the page")
     parser.add_argument("--runs", type=int, help="the most runs per job")
     parser.add_argument("--quick", action="store_true",
                         help="smoke test: run each job once, with small clusters")
@@ -51,6 +53,10 @@ def options() -> argparse.Namespace:
         parser.error(f"--filter: {error}")
     if args.runs is not None and args.runs < 1:
         parser.error("--runs must be at least 1")
+    if args.section and (args.filter or args.readme):
+        parser.error("--section cannot be combined with --filter or --readme")
+    if args.section and args.write and not args.write.is_file():
+        parser.error("with --section, the page of --write must exist")
     if args.resume and not args.json:
         parser.error("--resume requires --json")
     if args.readme and not args.write:
@@ -87,6 +93,22 @@ def write_page(run: record.Record, path: Path, readme: Path | None) -> None:
          data=json.dumps(summary.plot_data(run["results"])))
     for file, text in texts.items():
         file.write_text(text, encoding="utf-8")
+
+
+def write_section(run: record.Record, path: Path, heading: str) -> None:
+    try:
+        record.check_complete(run, rows.section(heading)[0])
+        path.write_text(document.with_section(path.read_text(encoding="utf-8"), heading, run),
+                        encoding="utf-8")
+    except (OSError, ValueError) as error:
+        sys.exit(f"cannot write {path} from this run: {error}")
+
+
+def write(run: record.Record, args: argparse.Namespace) -> None:
+    if args.section:
+        write_section(run, args.write, args.section)
+    else:
+        write_page(run, args.write, args.readme)
 
 
 def list_jobs(wanted: list[jobs.Job]) -> None:
@@ -143,7 +165,7 @@ def report(run: record.Record, tables: list[rows.Table]) -> None:
 
 def main() -> None:
     args = options()
-    wanted, tables = rows.chosen(args.pattern)
+    wanted, tables = rows.section(args.section) if args.section else rows.chosen(args.pattern)
     if args.micro:
         print("\n".join(micro.lines(args.build / "bench" / "bin", args.filter, say)[0]))
     elif not wanted:
@@ -151,14 +173,14 @@ def main() -> None:
     elif args.list:
         list_jobs(wanted)
     elif args.from_json:
-        write_page(read(args.from_json), args.write, args.readme)
+        write(read(args.from_json), args)
     else:
-        if args.write:
+        if args.write and not args.section:
             plot()  # install matplotlib first, so that a failure does not come after the run
         run = measure(args, wanted)
         report(run, tables)
         if args.write:
-            write_page(run, args.write, args.readme)
+            write(run, args)
 
 
 if __name__ == "__main__":

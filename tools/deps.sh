@@ -82,7 +82,7 @@ ports python3-venv        -            -              tools/ports.sh: Zig, from 
 ports qemu-user           qemu-aarch64 -              runs programs of other architectures
 bench pngquant            pngquant     -              compresses the picture of the status page
 bench libbenchmark-dev    -            benchmark      Google Benchmark
-bench openssl             openssl      -              "openssl speed", for comparison
+bench openssl             openssl      -              certificates; "openssl speed", for comparison
 bench golang-go           go           -              builds bench/peer
 bench cargo-web|cargo     cargo        -              builds bench/chitchat
 bench libzmq3-dev         -            -              ZeroMQ, for comparison

@@ -8,17 +8,20 @@ from dataclasses import dataclass
 
 MEMBERLIST, SERF, ZEROMQ = "memberlist", "Serf", "ZeroMQ"
 CHITCHAT = {"chitchat, 1 s": 1, "chitchat, 100 ms": 0.1}  # with its gossip interval
-RIVALS = (MEMBERLIST, SERF, ZEROMQ, *CHITCHAT)
+ALERTMANAGER = "Alertmanager"  # memberlist over its TLS transport
+RIVALS = (MEMBERLIST, ALERTMANAGER, SERF, ZEROMQ, *CHITCHAT)
 ASIO, URING = "asio", "io_uring"
 BACKENDS = (ASIO, URING)
 AUTOMATIC = "automatic"  # gossipod selects the backend, and the run reports it
-OURS = (*BACKENDS, AUTOMATIC)
+UDP, TLS = "gossipod, UDP", "gossipod, TLS"  # both with io_uring
+OURS = (*BACKENDS, AUTOMATIC, UDP, TLS)
 BARE = "no protocol"
 COLUMNS = (*RIVALS, *OURS, BARE)
 
 RUNS = 3
 # For each wait within a run. A push-pull repairs a missed update among 200 members within 150 s.
 PATIENCE = "--patience 180"
+WITH_TLS = "--tls {certificates}"
 
 Commands = dict[str, str]  # by column, or by VARIANT/COLUMN
 
@@ -100,6 +103,17 @@ def state(nodes: int, seconds: int, runs: int, rivals: Iterable[str] = ()) -> Jo
                seconds, "--nodes 5 --state-keys 10 --idle 1 --changes 2 --seconds 1", runs)
 
 
+def transports(command: str) -> Commands:
+    return {UDP: f"{command} --body {URING}", TLS: f"{command} --body {URING} {WITH_TLS}"}
+
+
+def members(program: str, nodes: int, phases: str) -> str:
+    return (f"{{bench}}/processes.py {program} --nodes {nodes} {phases} --warm-up 30 --idle 60 "
+            f"--freeze 0 {PATIENCE}")
+
+
+TLS_PHASES = "--changes 10 --kill 2"
+FEW_PROCESSES = "--nodes 5 --changes 2 --warm-up 0 --idle 1 --kill 1"
 SMALL = "--nodes 40 --at-once 20 --idle 1"
 # A window of 10 s cannot average over push-pulls that are 300 s apart, so they are timed apart.
 VIEW = "--members 10000 --idle 10 --exchanges 10 --push-pull 3600"
@@ -107,7 +121,7 @@ VIEW = "--members 10000 --idle 10 --exchanges 10 --push-pull 3600"
 JOBS = [
     Job("processes", versus_memberlist("--nodes 50 --changes 10 --warm-up 30 --idle 60 --kill 2",
                                        "{bench}/processes.py"),
-        365, "--nodes 5 --changes 2 --warm-up 0 --idle 1 --kill 1"),
+        365, FEW_PROCESSES),
     fanout(1, 100, 22, runs=5, send="send"),
     fanout(9, 100, 40, runs=5, keyed="broadcast --keys 1", c="c", serf="serf"),
     fanout(49, 100, 14),
@@ -152,6 +166,13 @@ JOBS = [
         "--members 50 --seconds 2", runs=1),
     Job("agent_page", {AUTOMATIC: agent("page.py", "--members 5000 --seconds 10")}, 25,
         "--members 50 --seconds 1", runs=1),
+    Job("tls", {MEMBERLIST: members("{memberlist}", 50, TLS_PHASES),
+                ALERTMANAGER: f"{members('{alertmanager}', 50, TLS_PHASES)} {WITH_TLS}",
+                **transports(members("{measure}", 50, TLS_PHASES))}, 470, FEW_PROCESSES, runs=1),
+    Job("tls_fanout", transports("{fanout} broadcast --receivers 49 --bytes 100 --seconds 3"), 12,
+        "--receivers 4 --seconds 0.2"),
+    Job("tls_500", {TLS: transports(members("{measure}", 500, "--changes 2 --kill 1"))[TLS]}, 300,
+        FEW_PROCESSES, runs=1),
 ]
 BY_KEY = {job.key: job for job in JOBS}
 

@@ -6,16 +6,20 @@ import re
 import shutil
 import subprocess
 import sys
+import tempfile
 import tomllib
 from collections.abc import Iterable
 from pathlib import Path
 
 from compare import about
-from compare.jobs import Job
+from compare.jobs import ALERTMANAGER, Job
 
 BENCH = Path(__file__).resolve().parent.parent
+sys.path.append(str(BENCH.parent / "tests"))
+from support.certificates import Authority  # noqa: E402
+
 MANIFEST = BENCH / "chitchat" / "Cargo.toml"
-GO_NEEDED = "1.25"
+GO_NEEDED, GO_FOR_ALERTMANAGER = "1.25", "1.26"
 TARGETS = {"measure": "measure", "fanout": "fanout", "agent": "gossipod_command"}  # of CMake
 
 
@@ -39,6 +43,13 @@ def build(*command: str | Path, cwd: Path = BENCH, **environment: str) -> str:
     return "build failed" if done.returncode else ""
 
 
+def build_peer(program: Path, go_needed: str, *flags: str) -> str:
+    if version_in(about.first_line("go", "env", "GOVERSION")) < version_in(go_needed):
+        return f"needs Go {go_needed}"
+    return build("go", "build", *flags, "-o", program, ".", cwd=BENCH / "peer",
+                 GOTOOLCHAIN="local", GOFLAGS="-buildvcs=false")
+
+
 class Programs:
     """The programs of one source tree and its build folder of the preset `bench`."""
 
@@ -49,6 +60,8 @@ class Programs:
             "bench": BENCH, "measure": tools / "measure", "fanout": tools / "fanout",
             "agent": self.folder / "bin" / "gossipod", "packet": self.folder / "bench" / "packet",
             "memberlist": tools / "measure_memberlist",
+            "alertmanager": tools / "measure_alertmanager",
+            "certificates": self.folder / "bench" / "certificates",
             "chitchat": self.folder / "chitchat" / "release" / "measure_chitchat",
             "python": self.folder / "venv" / "bin" / "python",
             "serf": Path(shutil.which("serf") or "serf")}
@@ -59,7 +72,8 @@ class Programs:
         """Builds what CMake does not, and notes what cannot be had."""
         steps = {"memberlist": self.build_memberlist, "chitchat": self.build_chitchat,
                  "python": self.install_package, "serf": self.find_serf,
-                 "packet": self.write_packet}
+                 "packet": self.write_packet, "alertmanager": self.build_alertmanager,
+                 "certificates": self.write_certificates}
         for name in sorted(names):
             reason = steps[name]() if name in steps else ""
             if reason or not self.paths[name].exists():
@@ -73,15 +87,21 @@ class Programs:
         return [word.format_map(self.paths) for word in words]
 
     def build_memberlist(self) -> str:
-        if version_in(about.first_line("go", "env", "GOVERSION")) < version_in(GO_NEEDED):
-            return f"needs Go {GO_NEEDED}"
         program = self.paths["memberlist"]
-        if reason := build("go", "build", "-o", program, ".", cwd=BENCH / "peer",
-                           GOTOOLCHAIN="local", GOFLAGS="-buildvcs=false"):
+        if reason := build_peer(program, GO_NEEDED):
             return reason
         versions = json.loads(about.first_line(str(program), "version"))
         self.versions["memberlist"] = (f"{versions['memberlist']}, built with {versions['go']}; "
                                        f"latest release: {about.newest() or 'unknown'}")
+        return ""
+
+    def build_alertmanager(self) -> str:
+        program = self.paths["alertmanager"]
+        if reason := build_peer(program, GO_FOR_ALERTMANAGER, "-tags=alertmanager",
+                                "-modfile=alertmanager.mod"):
+            return reason
+        versions = json.loads(about.first_line(str(program), "version"))
+        self.versions[ALERTMANAGER] = versions["alertmanager"]
         return ""
 
     def build_chitchat(self) -> str:
@@ -110,6 +130,19 @@ class Programs:
         is_packaged = self.paths["serf"].resolve() == Path("/usr/bin/serf") and version_in(package)
         self.versions["Serf"] = (f"Debian's {package}" if is_packaged
                                  else about.first_line("serf", "version"))
+        return ""
+
+    def write_certificates(self) -> str:
+        """One certificate for all members, which verify it as they would separate ones."""
+        if not shutil.which("openssl"):
+            return "needs openssl"
+        folder = self.paths["certificates"]
+        folder.mkdir(parents=True, exist_ok=True)
+        with tempfile.TemporaryDirectory() as scratch:
+            authority = Authority(scratch)
+            member = authority.issue("member", ["DNS:cluster.test"])
+            for name, file in (("ca", authority.cert), ("cert", member.cert), ("key", member.key)):
+                shutil.copy(file, folder / f"{name}.pem")
         return ""
 
     def write_packet(self) -> str:

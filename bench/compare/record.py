@@ -1,10 +1,12 @@
 """The JSON record of a benchmark run, from which docs/performance.md is generated.
 
-A page states one machine and one load, so all its rows must come from one complete run.
+A page states one machine and one load, so all its rows must come from one complete run. The
+exception is a section that was measured alone, which says so.
 """
 
 import hashlib
 import json
+from collections.abc import Sequence
 from pathlib import Path
 from typing import Any
 
@@ -65,14 +67,14 @@ def resumable(record: Record, about: dict[str, str], quick: bool) -> Results:
             for job in JOBS if record["arguments"].get(job.key) == arguments(job)}
 
 
-def check_complete(record: Record) -> None:
+def check_complete(record: Record, jobs: Sequence[Job] = JOBS) -> None:
     """Raises ValueError unless the record is one full run of the current jobs."""
     if record["quick"]:
         raise ValueError("it was measured with --quick")
-    stale = [job.key for job in JOBS if record["arguments"].get(job.key) != arguments(job)]
+    stale = [job.key for job in jobs if record["arguments"].get(job.key) != arguments(job)]
     if stale:
         raise ValueError(f"these jobs are missing or had other arguments: {', '.join(stale)}")
-    for job in JOBS:
+    for job in jobs:
         for column in job.commands:
             runs = record["results"][job.key].get(column, [])
             if is_absent(runs):

@@ -151,7 +151,21 @@ TABLES = (
         Row("agent_http", "large_mib", "Resident memory (MiB)"),
         Row("agent_page", "first_rows_ms", "Status page: first rows (ms)"),
         Row("agent_page", "browser_cores", "Status page: browser CPU (cores)"))),
+    Table("tls", "TLS, 50 processes", (
+        Row("tls", "idle_cpu_ms", "Idle CPU (ms/s)"),
+        Row("tls", "peer_kib", "Memory per peer (KiB)"),
+        Row("tls", "kill_all_s", "Crash detection (s)"),
+        Row("tls", "change_ms_p99", "Update, p99 (ms)"),
+        rate("tls_fanout", "Broadcasts per second"))),
+    Table("tls_500", "TLS, 500 processes", (
+        Row("tls_500", "idle_cpu_ms", "Idle CPU (ms/s)"),
+        Row("tls_500", "resident_mib", "Resident memory (MiB)"),
+        Row("tls_500", "connections", "Packet connections"),
+        Row("tls_500", "mesh_handshakes", "Startup handshakes, whole cluster"))),
 )
+
+# The sections that can be measured and written alone: the keys of their tables, by heading.
+SECTIONS = {"TLS": ("tls", "tls_500")}
 
 # The opening table of the page and the README. Their jobs need three complete runs in every column.
 HEADLINES = (
@@ -167,10 +181,19 @@ HEADLINES = (
 HEADLINE_JOBS = frozenset(row.job for row in HEADLINES)
 
 
+def section(heading: str) -> tuple[list[Job], list[Table]]:
+    tables = [table for table in TABLES if table.key in SECTIONS[heading]]
+    return jobs_of(tables), tables
+
+
+def jobs_of(tables: list[Table]) -> list[Job]:
+    wanted = {row.job for table in tables for row in table.rows}
+    return [job for job in JOBS if job.key in wanted]
+
+
 def chosen(pattern: re.Pattern[str]) -> tuple[list[Job], list[Table]]:
     """The rows whose key or title matches, and their jobs."""
     tables = [replace(table, rows=tuple(row for row in table.rows
                                         if pattern.search(row.key) or pattern.search(row.title)))
               for table in TABLES]
-    wanted = {row.job for table in tables for row in table.rows}
-    return [job for job in JOBS if job.key in wanted], [table for table in tables if table.rows]
+    return jobs_of(tables), [table for table in tables if table.rows]

@@ -1,6 +1,6 @@
 """The list of rows in which another implementation is ahead, derived from the results."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 
 from compare.figures import Cell, Results, advantage, number
 from compare.jobs import OURS
@@ -8,6 +8,7 @@ from compare.rows import Row, Table
 from compare.table import best_rival, cells_of
 
 EVEN = 0.995  # a ratio that prints as 1.00 is no difference
+NOTHING = "No other implementation is ahead in these results."
 
 
 def is_behind(row: Row, theirs: Cell, ours: Cell) -> bool:
@@ -43,4 +44,18 @@ def render(tables: Iterable[Table], results: Results) -> str:
         for rival in dict.fromkeys(rival for rival, _ in entries):
             texts = "; ".join(text for other, text in entries if other == rival)
             lines.append(f"* **{table.title}**, behind {rival}: {texts}.")
-    return "\n".join(lines) or "No other implementation is ahead in these results."
+    return "\n".join(lines) or NOTHING
+
+
+def render_titles(tables: Iterable[Table], results: Results) -> str:
+    """For a page that has no room for the rows."""
+    titles = [table.title for table in tables if any(entry(row, results) for row in table.rows)]
+    return f"Too many rows to list are in these tables: {'; '.join(titles)}."
+
+
+def updated(text: str, tables: Sequence[Table], results: Results) -> str:
+    """An earlier result of `render`, with new lines for these tables."""
+    outdated = tuple(f"* **{table.title}**" for table in tables)
+    lines = [line for line in text.splitlines() if not line.startswith(outdated)]
+    lines += render(tables, results).splitlines()
+    return "\n".join(line for line in lines if line != NOTHING) or NOTHING

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Sequence
 
 from compare.figures import Cell, Results
-from compare.jobs import ASIO, OURS, RIVALS, URING
+from compare.jobs import ASIO, AUTOMATIC, BACKENDS, RIVALS, URING
 from compare.rows import Row, Table
 
 BACKEND_NAMES = {ASIO: "Asio", URING: "io_uring"}
@@ -23,7 +23,7 @@ def best_rival(row: Row, cells: dict[str, Cell]) -> str | None:
 
 def label(column: str, rows: Iterable[Row], results: Results) -> str:
     """Where gossipod selects its backend, the label names what the runs reported."""
-    if column not in OURS:
+    if column not in (*BACKENDS, AUTOMATIC):
         return column
     backends = {column} | {run.get("body", "") for row in rows
                            for run in results[row.job].get(row.sources().get(column, ""), [])}

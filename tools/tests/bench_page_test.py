@@ -9,10 +9,11 @@ import unittest
 from pathlib import Path
 from xml.etree import ElementTree
 
-from compare import document, jobs, record, rows, summary
+from compare import document, jobs, record, rows, slower, summary
 
 ROOT = Path(__file__).resolve().parent.parent.parent
-ABOUT = {"machine": "a synthetic machine", "load": "a synthetic load"}
+ABOUT = {"machine": "a synthetic machine", "kernel": "a synthetic kernel",
+         "load": "a synthetic load"}
 
 
 def synthetic_results(theirs=10):
@@ -88,6 +89,17 @@ class Records(PageCase):
         record.write({**run, "checksum": record.checksum(run)}, self.json)
         self.assert_refused("missing or had other arguments: burst")
 
+    def test_a_section_needs_all_of_its_own_jobs_and_no_others(self):
+        published = (ROOT / "docs" / "performance.md").read_text(encoding="utf-8")
+        self.page.write_text(published, encoding="utf-8")
+        results = {job.key: synthetic_results()[job.key] for job in rows.section("TLS")[0]}
+        self.save({"tls": results["tls"]})
+        self.assertIn("other arguments: tls_fanout", self.render("--section", "TLS").stderr)
+        self.assertEqual(self.page.read_text(encoding="utf-8"), published)
+        self.save(results)
+        self.assertEqual(self.render("--section", "TLS").stderr, "")
+        self.assertIn("separately: a synthetic machine", self.page.read_text(encoding="utf-8"))
+
     def test_other_files_are_refused(self):
         self.assert_refused("No such file")
         for text in ("{", "[]", '{"results": {}}'):
@@ -153,7 +165,29 @@ class Page(unittest.TestCase):
             for column in set(results[row.job]) & set(jobs.RIVALS):
                 for run in results[row.job][column]:
                     run[row.figure] /= 100
-        self.assertLessEqual(len(self.page(results).split()), 3500)
+        page = self.page(results)
+        self.assertLessEqual(len(page.split()), 3500)
+        self.assertIn("Latency by cluster size", document.SLOWER.search(page)[1])
+
+    def test_a_section_replaces_only_itself_and_its_slower_rows(self):
+        before, after = synthetic_results(), synthetic_results()
+        for job, figure, results in (("tls", "peer_kib", before), ("tls", "kill_all_s", after),
+                                     ("burst", "all_s", before), ("burst", "all_s", after)):
+            for run in results[job][jobs.MEMBERLIST]:
+                run[figure] /= 100
+        alone = {job.key: after[job.key] for job in rows.section("TLS")[0]}
+        run = record.create({**ABOUT, jobs.ALERTMANAGER: "v1"}, "BUSY", alone)
+        note = ("\nMeasured separately: a synthetic machine; a synthetic kernel; Alertmanager v1."
+                "\n\n**BUSY**\n")
+        expected = self.page(after).replace("## TLS\n", f"## TLS\n{note}")
+        for old in (self.page(before), self.page(before).partition("\n## TLS\n")[0], expected):
+            self.assertEqual(document.with_section(old, "TLS", run), expected)
+
+    def test_the_slower_list_can_become_empty_and_fill_again(self):
+        tables, line = rows.section("TLS")[1], "* **TLS, 50 processes**, behind memberlist: a."
+        self.assertEqual(slower.updated(line, tables, synthetic_results()), slower.NOTHING)
+        self.assertNotIn(slower.NOTHING,
+                         slower.updated(slower.NOTHING, tables, synthetic_results(theirs=0.5)))
 
     def test_a_longer_page_is_refused(self):
         with self.assertRaisesRegex(ValueError, "the limit is 3,500"):

@@ -33,7 +33,7 @@ class Jobs(unittest.TestCase):
     def test_memberlist_and_serf_get_the_same_options_as_gossipod(self):
         for job in jobs.JOBS:
             if job.commands.keys() & {MEMBERLIST, jobs.SERF}:
-                options = {re.sub(r"\{\w+\}| --body \w+", "", command)
+                options = {re.sub(r" --(body|tls) \S+|\{\w+\}", "", command)
                            for column, command in job.commands.items() if column != jobs.BARE}
                 self.assertEqual(len(options), 1, options)
 

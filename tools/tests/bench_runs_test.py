@@ -180,6 +180,24 @@ class Runs(unittest.TestCase):
         self.on_every_body("--nodes 4 --changes 1 --warm-up 0 --idle 1.5 --kill 1", check,
                            [sys.executable, programs.BENCH / "processes.py"])
 
+    def test_separate_processes_form_a_full_mesh_over_tls(self):
+        def check(result):
+            self.assertGreaterEqual(result["connections"], 3)
+            self.assertGreaterEqual(result["mesh_handshakes"], 6)
+            self.assertGreater(min(result["peer_kib"], result["kill_all_s"]), 0)
+            self.assertNotIn("freeze_all_s", result)
+
+        made = programs.Programs(Path(self.scratch.name))
+        if reason := made.write_certificates():
+            self.skipTest(reason)
+        words = ["--tls", str(made.paths["certificates"])]
+        started = runner.execute([self.measure, "member", *words], 60)
+        if "absent" in started:
+            self.skipTest(started["absent"])
+        self.on_every_body("--nodes 4 --changes 1 --warm-up 0 --idle 0.2 --kill 1 --freeze 0 " +
+                           " ".join(words), check,
+                           [sys.executable, programs.BENCH / "processes.py"])
+
     def test_nonsense_is_refused(self):
         for words in ("", "nothing", "cluster --nodes", "cluster --no-such 1",
                       "cluster --body none"):
