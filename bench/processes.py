@@ -95,6 +95,7 @@ class Cluster:
                 time.sleep(POLL_SECONDS / 10)
         time.sleep(PAUSE_SECONDS)
         return {"mesh_s": time.monotonic() - self.started,
+                "mesh_false_positives": self.total("deaths"),
                 "mesh_handshakes": self.total("handshakes") / 2}  # both ends count each
 
     def delays(self, text: str, since_ns: int, author: Member) -> list[float]:

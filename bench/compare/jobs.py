@@ -169,8 +169,8 @@ JOBS = [
     Job("tls", {MEMBERLIST: members("{memberlist}", 50, TLS_PHASES),
                 ALERTMANAGER: f"{members('{alertmanager}', 50, TLS_PHASES)} {WITH_TLS}",
                 **transports(members("{measure}", 50, TLS_PHASES))}, 470, FEW_PROCESSES, runs=1),
-    Job("tls_fanout", transports("{fanout} broadcast --receivers 49 --bytes 100 --seconds 3"), 12,
-        "--receivers 4 --seconds 0.2"),
+    Job("tls_fanout", transports("{fanout} broadcast --receivers 49 --warm-up 8 --seconds 3"), 26,
+        "--receivers 4 --warm-up 0.2 --seconds 0.2"),
     Job("tls_500", {TLS: transports(members("{measure}", 500, "--changes 2 --kill 1"))[TLS]}, 300,
         FEW_PROCESSES, runs=1),
 ]

@@ -23,7 +23,7 @@ using namespace std::chrono_literals;
 
 constexpr std::string_view fanout_usage =
     "usage: fanout broadcast|send|serf|c|zeromq [--receivers N] [--bytes N] [--seconds SECONDS]\n"
-    "              [--body asio|io_uring] [--keys 0|1] [--tls CERTIFICATE_FOLDER]\n";
+    "              [--warm-up SECONDS] [--body asio|io_uring] [--keys 0|1] [--tls FOLDER]\n";
 
 std::size_t message_bytes(const Options& options) {
   return std::max(options.count("bytes", 100), number_bytes);
@@ -103,14 +103,15 @@ class Receivers {
   std::vector<pid_t> processes_;
 };
 
-// Returns the number of messages.
-std::uint64_t send_for(Transport& transport, Duration span, std::size_t bytes) {
+// Numbers the messages from `first`, and returns the next number.
+std::uint64_t send_for(Transport& transport, Duration span, std::size_t bytes,
+                       std::uint64_t first) {
   constexpr std::size_t pool_bytes = 1 << 18;
   std::string pool(pool_bytes + bytes, '\0');
   std::ranges::generate(pool, std::minstd_rand{std::random_device{}()});
   std::string message(bytes, '\0');
   const Clock::time_point end = Clock::now() + span;
-  std::uint64_t sent = 0;
+  std::uint64_t sent = first;
   for (; sent % 64 != 0 || Clock::now() < end; ++sent) {
     pool.copy(message.data(), bytes, sent * bytes % pool_bytes);
     std::memcpy(message.data() + bytes - number_bytes, &sent, number_bytes);
@@ -131,19 +132,25 @@ void run(Transport& transport, const Options& options, std::size_t count) {
   }
   std::this_thread::sleep_for(1s);  // for the gossip of the joins
 
+  // The first broadcasts are also gossiped, which opens connections between the receivers.
+  const std::uint64_t early =
+      send_for(transport, options.seconds("warm-up", 0), message_bytes(options), 0);
+  static_cast<void>(receivers.await_deliveries(early * count, 5s));
+  const std::uint64_t delivered_early = receivers.deliveries();
+
   const double used_before = processor_seconds() + receivers.processor_seconds();
   const Clock::time_point start = Clock::now();
   const std::uint64_t sent =
-      send_for(transport, options.seconds("seconds", 3), message_bytes(options));
+      send_for(transport, options.seconds("seconds", 3), message_bytes(options), early);
   const Clock::time_point end =
       receivers.await_deliveries(sent * count, transport.is_reliable() ? Duration{5s} : 200ms);
   const double used = processor_seconds() + receivers.processor_seconds() - used_before;
-  const auto deliveries = static_cast<double>(receivers.deliveries());
+  const auto deliveries = static_cast<double>(receivers.deliveries() - delivered_early);
   const bool complete = receivers.all_of(
       [&](const Tally& one) { return one.messages == sent && one.sum == sent * (sent - 1) / 2; });
   receivers.end();
 
-  const double percent = 100 * deliveries / static_cast<double>(sent * count);
+  const double percent = 100 * deliveries / static_cast<double>((sent - early) * count);
   if (deliveries == 0 || (transport.is_reliable() && !complete)) {
     give_up("failed", "not every message arrived once: " + std::to_string(percent) + " %");
   }

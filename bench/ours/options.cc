@@ -38,7 +38,7 @@ constexpr std::array names{
     "rejoin",   "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
     "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",  "port",
     "every",    "loops",      "apart",      "bonds",    "senders",   "rate",     "bandwidth",
-    "drain",    "state-keys", "receivers",  "name",     "tls"};
+    "drain",    "state-keys", "receivers",  "name",     "tls",       "warm-up"};
 
 }  // namespace
 
