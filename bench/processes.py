@@ -62,6 +62,7 @@ class Cluster:
     def __init__(self, stack: contextlib.ExitStack, args: argparse.Namespace) -> None:
         self.patience: float = args.patience
         self.stopped = 0
+        self.created = time.monotonic()
         command = [args.program, "member", "--patience", str(args.patience),
                    *(["--body", args.body] if args.body else []),
                    *(["--tls", args.tls] if args.tls else [])]
@@ -70,6 +71,8 @@ class Cluster:
             time.sleep(1 / args.nodes)  # spreads the probes over their interval
             self.members.append(Member(stack, command, f"node-{number}"))
             self.members[-1].ask(f"join {self.members[0].address}")
+            if args.tls:
+                self.await_handshakes()
         self.started = time.monotonic()
         time.sleep(2 * PAUSE_SECONDS)
         for member in self.members[1:]:
@@ -79,22 +82,38 @@ class Cluster:
     def total(self, counter: str) -> int:
         return sum(member.status()[counter] for member in self.members)
 
-    def complete_mesh(self) -> dict[str, float]:
-        """Waits until each member has a packet connection to every other.
+    def await_handshakes(self) -> None:
+        """Waits until few are left. All members share a few CPUs, so they must not pile up."""
+        before = self.total("handshakes")
+        while True:
+            time.sleep(POLL_SECONDS / 5)
+            now = self.total("handshakes")
+            if now - before <= len(self.members) / 10:
+                return
+            before = now
 
-        Probes open them one per second. A broadcast of gossipod opens all of its sender's at once.
+    def connect(self, member: Member) -> None:
+        """Waits until the member has a packet connection to every other.
+
+        Probes open one per second. A broadcast of gossipod opens all of them at once.
         """
-        peers = len(self.members) - 1
+        def is_connected() -> bool:
+            return member.status()["connections"] >= len(self.members) - 1
+
+        begin = time.monotonic()
+        if member.backend and not is_connected():
+            member.ask("broadcast connect")
+        while not is_connected():
+            if time.monotonic() - begin > self.patience:
+                raise RunError("failed", f"no full mesh within {self.patience:g} s")
+            time.sleep(POLL_SECONDS / 10)
+
+    def complete_mesh(self) -> dict[str, float]:
         for member in self.members:
-            begin = time.monotonic()
-            if member.backend:
-                member.ask("broadcast connect")
-            while member.status()["connections"] < peers:
-                if time.monotonic() - begin > self.patience:
-                    raise RunError("failed", f"no full mesh within {self.patience:g} s")
-                time.sleep(POLL_SECONDS / 10)
+            self.connect(member)
+            self.await_handshakes()
         time.sleep(PAUSE_SECONDS)
-        return {"mesh_s": time.monotonic() - self.started,
+        return {"mesh_s": time.monotonic() - self.created,
                 "mesh_false_positives": self.total("deaths"),
                 "mesh_handshakes": self.total("handshakes") / 2}  # both ends count each
 

@@ -37,8 +37,8 @@ class Jobs(unittest.TestCase):
                            for column, command in job.commands.items() if column != jobs.BARE}
                 self.assertEqual(len(options), 1, options)
 
-    def test_the_whole_benchmark_fits_into_100_minutes(self):
-        self.assertLessEqual(jobs.minutes(jobs.JOBS), 100)
+    def test_the_whole_benchmark_fits_into_105_minutes(self):
+        self.assertLessEqual(jobs.minutes(jobs.JOBS), 105)
 
     def test_headline_jobs_have_three_runs(self):
         self.assertGreaterEqual(min(jobs.BY_KEY[key].runs for key in rows.HEADLINE_JOBS), 3)
