@@ -18,7 +18,7 @@ from compare.figures import Result
 from compare.jobs import BACKENDS, Job, base_column
 from compare.programs import Programs
 
-TIMEOUT_SECONDS = 900  # of any run; the waits within a run have shorter limits
+TIMEOUT_SECONDS = 1500  # of any run; the waits within a run have shorter limits
 RETRIES = 2  # per column of a job that needs complete runs
 GO_TUNING = ("GOGC", "GOMEMLIMIT", "GOMAXPROCS", "GODEBUG")  # Go runs with its defaults
 LABELS = ("body", "join_failure")  # any other text in a result says why a figure is missing
