@@ -68,7 +68,7 @@ demo-page: build  ## serve the status page of twelve agents with injected failur
 	@tools/deps.sh demo
 	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
 
-bench:  ## write docs/performance.md (90 minutes on 2 cores; RESUME=1 continues a run)
+bench:  ## write docs/performance.md (100 minutes on 2 cores; RESUME=1 continues a run)
 	@tools/deps.sh bench
 	@tools/build.sh bench
 	@python3 bench/run.py --json build/bench/run.json $(if $(RESUME),--resume) \
