@@ -36,25 +36,27 @@ OpenSslPointer<SSL_CTX> make_ssl_context() {
   return context;
 }
 
-bool has_signed(const Certificates& issuers, X509_CRL& list) {
-  const bool found = std::ranges::any_of(issuers, [&](const auto& issuer) {
+X509* find_signer(const Certificates& issuers, X509_CRL& list) {
+  const auto found = std::ranges::find_if(issuers, [&](const auto& issuer) {
     return X509_NAME_cmp(X509_get_subject_name(issuer.get()), X509_CRL_get_issuer(&list)) == 0 &&
            X509_CRL_verify(&list, X509_get0_pubkey(issuer.get())) == 1;
   });
   ERR_clear_error();
-  return found;
+  return found == issuers.end() ? nullptr : found->get();
 }
 
 // The list of another CA would be ignored, and nobody would notice.
 Result<void> add_crls(TlsTrust& trust, const std::string& path, const Certificates& authorities,
                       const Certificates& own_chain) {
-  const auto lists = read_crls(path);
+  auto lists = read_crls(path);
   if (!lists) return file_error("tls_crl_file", path, lists.error().detail);
-  for (const auto& list : *lists) {
-    if (!has_signed(authorities, *list) && !has_signed(own_chain, *list)) {
+  for (auto& list : *lists) {
+    X509* signer = find_signer(authorities, *list);
+    if (signer == nullptr) signer = find_signer(own_chain, *list);
+    if (signer == nullptr) {
       return file_error("tls_crl_file", path, "has a list that no CA in tls_ca_file has signed");
     }
-    if (!trust.add(*list)) return file_error("tls_crl_file", path, take_openssl_error());
+    trust.add(std::move(list), *signer);
   }
   return {};
 }

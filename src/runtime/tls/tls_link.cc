@@ -4,7 +4,6 @@
 
 #include <algorithm>
 #include <array>
-#include <deque>
 #include <list>
 #include <map>
 #include <optional>
@@ -13,6 +12,7 @@
 #include <vector>
 
 #include "base/reporter.h"
+#include "runtime/tls/source_queue.h"
 #include "runtime/tls/tls_session.h"
 
 namespace gossipod::runtime {
@@ -204,8 +204,7 @@ class OpenSslLink final : public TlsLink {
       // New inbound handshakes, which anybody can start, get at most every second step.
       serves_new_ = !serves_new_;
       auto& queue = !new_inbound_.empty() && (serves_new_ || work_.empty()) ? new_inbound_ : work_;
-      const TlsStreamRef stream = find(queue.front());
-      queue.pop_front();
+      const TlsStreamRef stream = find(queue.pop());
       if (stream) step(now, *stream);
     } while (has_work() && host_.read_clock() < until);
   }
@@ -231,7 +230,7 @@ class OpenSslLink final : public TlsLink {
 
   void queue(TlsStream& stream) {
     if (std::exchange(stream.is_queued, true)) return;
-    (stream.id.incoming() && !stream.session ? new_inbound_ : work_).push_back(stream.id);
+    (stream.id.incoming() && !stream.session ? new_inbound_ : work_).push(stream.peer, stream.id);
   }
 
   void review() {
@@ -403,8 +402,8 @@ class OpenSslLink final : public TlsLink {
   TlsCredentialsRef credentials_;
   const OpenSslPointer<BIO_METHOD> bio_method_ = TlsSession::make_bio_method();
   std::map<std::uint32_t, TlsStreamRef> streams_;  // by StreamId; not those without TLS
-  std::deque<StreamId> work_;
-  std::deque<StreamId> new_inbound_;
+  SourceQueue work_;
+  SourceQueue new_inbound_;
   bool serves_new_ = true;
   TimePoint review_at_ = TimePoint::min();
   std::array<std::uint8_t, tls_record_bytes_max> plaintext_{};

@@ -11,16 +11,6 @@
 namespace gossipod::runtime {
 namespace {
 
-// A CA needs no revocation list. An outdated list still applies: rejecting it would disconnect all
-// members at the same moment.
-int tolerate_missing_crls(int is_valid, X509_STORE_CTX* context) {
-  const int error = X509_STORE_CTX_get_error(context);
-  const bool is_tolerated = error == X509_V_ERR_UNABLE_TO_GET_CRL ||
-                            error == X509_V_ERR_CRL_HAS_EXPIRED ||
-                            error == X509_V_ERR_CRL_NOT_YET_VALID;
-  return is_valid != 0 || is_tolerated ? 1 : 0;
-}
-
 std::string cause_of(int error, bool is_issuer, TlsRole holder) {
   const std::string subject = is_issuer ? "has an issuer that " : "";
   switch (error) {
@@ -78,16 +68,27 @@ TlsTrust::TlsTrust(std::string name, int security_level)
   // An intermediate CA is a sufficient anchor, as in Go.
   X509_STORE_set_flags(store_.get(), X509_V_FLAG_PARTIAL_CHAIN);
   X509_VERIFY_PARAM_set_auth_level(X509_STORE_get0_param(store_.get()), security_level);
-  X509_STORE_set_verify_cb(store_.get(), tolerate_missing_crls);
 }
 
 bool TlsTrust::add(X509& authority) {
   return store_ && X509_STORE_add_cert(store_.get(), &authority) == 1;
 }
 
-bool TlsTrust::add(X509_CRL& list) {
-  return store_ && X509_STORE_add_crl(store_.get(), &list) == 1 &&
-         X509_STORE_set_flags(store_.get(), X509_V_FLAG_CRL_CHECK | X509_V_FLAG_CRL_CHECK_ALL) == 1;
+void TlsTrust::add(OpenSslPointer<X509_CRL> list, X509& signer) {
+  // The first lookup sorts the list, which must not delay a handshake.
+  X509_CRL_get0_by_cert(list.get(), nullptr, &signer);
+  lists_.push_back({std::move(list), OpenSslPointer<EVP_PKEY>{X509_get_pubkey(&signer)}});
+}
+
+// OpenSSL's own check uses only one list per issuer name, so it confuses two CAs of the same name.
+// It also rejects outdated lists, which would disconnect all members at the same moment.
+bool TlsTrust::is_revoked(X509& certificate) const {
+  const bool found = std::ranges::any_of(lists_, [&](const RevocationList& each) {
+    return X509_CRL_get0_by_cert(each.list.get(), nullptr, &certificate) == 1 &&
+           X509_verify(&certificate, each.signer.get()) == 1;
+  });
+  ERR_clear_error();
+  return found;
 }
 
 std::string TlsTrust::dns_name() const {
@@ -125,7 +126,11 @@ TlsVerdict TlsTrust::verify(X509& certificate, STACK_OF(X509) * others, TlsRole 
   TlsVerdict verdict;
   const STACK_OF(X509)* const chain = X509_STORE_CTX_get0_chain(check.get());
   for (int i = 0; i < sk_X509_num(chain); ++i) {
-    verdict.expires_at = std::min(verdict.expires_at, expiry_of(*sk_X509_value(chain, i)));
+    X509& link = *sk_X509_value(chain, i);
+    if (is_revoked(link)) {
+      return {X509_V_ERR_CERT_REVOKED, cause_of(X509_V_ERR_CERT_REVOKED, i > 0, holder)};
+    }
+    verdict.expires_at = std::min(verdict.expires_at, expiry_of(link));
   }
   return verdict;
 }

@@ -6,6 +6,7 @@
 
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "runtime/tls/credentials.h"
 #include "runtime/tls/openssl.h"
@@ -28,7 +29,8 @@ class TlsTrust {
   TlsTrust(std::string name, int security_level);
 
   [[nodiscard]] bool add(X509& authority);
-  [[nodiscard]] bool add(X509_CRL& list);
+  // The list applies to the certificates that `signer` has issued.
+  void add(OpenSslPointer<X509_CRL> list, X509& signer);
 
   // `others` may complete the chain, and may be null.
   [[nodiscard]] TlsVerdict verify(X509& certificate, STACK_OF(X509) * others, TlsRole holder) const;
@@ -36,10 +38,17 @@ class TlsTrust {
   [[nodiscard]] std::string dns_name() const;
 
  private:
+  struct RevocationList {
+    OpenSslPointer<X509_CRL> list;
+    OpenSslPointer<EVP_PKEY> signer;
+  };
+
+  [[nodiscard]] bool is_revoked(X509& certificate) const;
   [[nodiscard]] bool has_name(X509& certificate) const;
 
   std::string name_;
   OpenSslPointer<X509_STORE> store_;
+  std::vector<RevocationList> lists_;
 };
 
 }  // namespace gossipod::runtime
