@@ -261,13 +261,13 @@ class Core(Generic[E]):
     # --- Messages
 
     def send(self, member: MemberOrName, data: Data) -> None:
-        """Sends a UDP datagram to a member. Delivery is best effort."""
+        """Sends a packet to a member, by default over UDP. Delivery is best effort."""
         error, name = _library.new_error(), name_of(member)
         data = _library.bytes_of("data", data)
         check(lib.gossipod_send(self._started(), name, len(name), data, len(data), error), error)
 
     def send_to(self, address: str, data: Data) -> None:
-        """Sends a UDP datagram to "ip:port", which need not be a member."""
+        """Sends a packet to "ip:port", which need not be a member."""
         error, to = _library.new_error(), _library.c_text("address", address)
         data = _library.bytes_of("data", data)
         check(lib.gossipod_send_to(self._started(), to, data, len(data), error), error)

@@ -10,6 +10,7 @@
 #include "app/agent/reload_settings.h"
 #include "app/net/on_io.h"
 #include "app/net/reload_request.h"
+#include "base/option_table.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -20,6 +21,12 @@ std::string event_title(const serf::Event& event) {
   if (event.kind == serf::Event::Kind::user) return "user-event: " + event.name;
   if (event.kind == serf::Event::Kind::query) return "query: " + event.name;
   return to_string(event.kind);
+}
+
+std::string transport_text(const Config& config) {
+  const std::string own = options::find("packet_transport")->show(config);
+  const std::string others = options::find("accept_transports")->show(config);
+  return others.empty() ? own : fmt::format("{} (also accepts {})", own, others);
 }
 
 }  // namespace
@@ -131,6 +138,8 @@ void Agent::print_banner(const std::string& rpc_address,
   row("RPC addr", in_quotes(rpc_address));
   if (!settings_.rpc_socket.empty()) row("RPC socket", in_quotes(settings_.rpc_socket));
   for (const auto& [name, address] : others) row(name, in_quotes(address));
+  if (config.packet_transport != PacketTransport::udp || !config.accept_transports.empty())
+    row("Transport", transport_text(config));
   row("Encrypted", !config.keys.empty());
   row("Snapshot", !settings_.snapshot_path.empty());
   row("Profile", settings_.profile);

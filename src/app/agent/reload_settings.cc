@@ -88,7 +88,11 @@ Result<void> check_next_start(Settings fresh, const Settings& running, const Nod
   Problems problems;
   problems.check(ServiceDiscovery::check(fresh));
   check_state_files(fresh, running, setup, problems);
-  if (!needs_restart) return problems.result();
+  if (!needs_restart) {
+    if (can_read_again(setup.config.tls_key_file))
+      problems.check(check_tls_files(running, setup.config));
+    return problems.result();
+  }
 
   const bool key_erased = fresh.encrypt_key.starts_with('\0');
   const bool same_keyring =

@@ -17,7 +17,7 @@ Troubleshooting tips:
 * Can every member reach every other member's advertised address?
 * Does each advertised address route to the member's bind address?
 * Is there NAT between members?
-* Do firewalls allow both UDP and TCP on the gossip port?
+* Do firewalls allow TCP on the gossip port, and UDP if the members use it?
 * Is a switch or router dropping packets?)";
 
 // Returns one line for each name that is in `these` but not in `those`.

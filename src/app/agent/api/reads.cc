@@ -12,6 +12,7 @@
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/targets.h"
 #include "app/text/text.h"
+#include "base/option_table.h"
 
 namespace gossipod::app::agent::api {
 namespace {
@@ -109,6 +110,7 @@ void get_self(const Call& call) {
   json["leaving"] = context.leaving.load();
   json["label"] = context.config.label;
   json["encrypted"] = !context.config.keys.empty();
+  json["packet_transport"] = options::find("packet_transport")->show(context.config);
   json["replicates_state"] = context.config.state;
   json["writable"] = !call.request.peer || !context.settings.http_token_file.empty();
   json["started"] = epoch_seconds(context.started);

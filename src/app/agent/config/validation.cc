@@ -19,6 +19,8 @@
 #include "app/text/secrets.h"
 #include "base/text.h"
 #include "base/value_text.h"
+// tidy: allow includes: the public API reads the TLS files only when it starts a node
+#include "runtime/tls/credentials.h"
 #include "serf/machine.h"
 
 namespace gossipod::app::agent {
@@ -88,6 +90,7 @@ void check_node(const Settings& settings, const NodeSetup& setup, Problems& prob
       !own.is_unspecified() && !setup.config.allows(own)) {
     problems.add(settings.invalid("allowed", "no network contains the agent's address"));
   }
+  problems.check(check_tls_files(settings, setup.config));
 }
 
 bool can_be_seed(std::string_view seed) {
@@ -126,6 +129,15 @@ Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& se
   if (settings.enable_syslog) problems.check(open_syslog(settings));
   problems.check(MdnsDiscovery::check(settings));
   return problems.result();
+}
+
+Result<void> check_tls_files(const Settings& settings, const Config& config) {
+  if (!config.accepts(PacketTransport::tls)) return {};
+  const auto loaded =
+      runtime::load_credentials({config.tls_ca_file, config.tls_cert_file, config.tls_key_file,
+                                 config.tls_crl_file, config.tls_server_name});
+  if (!loaded) return settings.invalid(loaded.error().field, loaded.error().detail);
+  return {};
 }
 
 Result<void> check_later_steps(const Settings& settings) {

@@ -45,6 +45,8 @@ Result<Json> Explainer::report(const std::string& name, PortState port,
   const std::vector<Step> history = context_.recorder.history(name);
   std::string text =
       explanation(*member, history, context_.monitor.find(name).value_or(MemberStats{}), port);
+  if (port == PortState::open && context_.config.accepts(PacketTransport::tls))
+    text += " A certificate may also have been rejected; search the log for tls_failed.";
   if (context_.directory.isolated())
     text += " This agent is isolated, so its view of the cluster is unreliable.";
   Json json = member_json(*member, context_.monitor);

@@ -12,7 +12,7 @@ const SLOW = 'This host is short of CPU, is swapping or is losing packets. ' +
 const ADVICE = {
   health_score: SLOW,
   late_turns: SLOW,
-  probe_fallbacks: 'UDP is blocked or lossy. Open the UDP port in both directions.',
+  probe_fallbacks: 'Packets are blocked or lost. If they use UDP, open its port in both directions.',
   refutations: 'Other members cannot reach this one. Check the network path to this host.',
   suspicions_degraded:
     'Members are declared dead with few confirmations. Check for a network partition or overload.',
@@ -52,7 +52,8 @@ export class AgentPanel {
     fill(byId('agent-props'), ...props({
       version: `${self.version} on ${self.body}`,
       uptime: duration(self.t - self.started),
-      encryption: self.encrypted ? 'on' : 'off',
+      encryption: self.packet_transport === 'tls' ? (self.encrypted ? 'TLS and keys' : 'TLS')
+        : self.encrypted ? 'on' : 'off',
       'encryptions with this key':
         self.encrypted ? share + (uses >= KEY_USES_MAX ? ': rotate the key' : '') : '',
     }));
