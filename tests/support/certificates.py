@@ -60,14 +60,16 @@ class Authority:
 
     def issue(self, name: str, sans: Sequence[str] = (), *,
               usages: Sequence[str] = ("serverAuth", "clientAuth"),
-              period: Period = VALID) -> Certificate:
-        """`name` is the common name. Empty `sans` or `usages` omit that extension."""
+              period: Period = VALID, key_type: str = "ec") -> Certificate:
+        """`name` is the common name. Empty `sans` or `usages` omit that extension. `key_type` is
+        an argument of `openssl req -newkey`.
+        """
         folder = Path(tempfile.mkdtemp(dir=self.folder))
         issued = Certificate(folder / "cert.pem", folder / "key.pem")
         lists = {"subjectAltName": sans, "extendedKeyUsage": usages}
         self._sign(issued, name, period, [
             "basicConstraints = CA:FALSE", "keyUsage = critical, digitalSignature",
-            *(f"{key} = {', '.join(values)}" for key, values in lists.items() if values)])
+            *(f"{key} = {', '.join(values)}" for key, values in lists.items() if values)], key_type)
         return issued
 
     def revoke(self, certificate: Certificate) -> None:
@@ -80,9 +82,11 @@ class Authority:
         self._ca("-gencrl", "-crl_lastupdate", start, "-crl_nextupdate", end, "-out", path)
         return path
 
-    def _sign(self, subject: Certificate, name: str, period: Period, extensions: list[str]) -> None:
+    def _sign(self, subject: Certificate, name: str, period: Period, extensions: list[str],
+              key_type: str = "ec") -> None:
         (self.folder / "extensions").write_text("\n".join(extensions) + "\n")
-        self._openssl("req", "-new", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+        curve = ["-pkeyopt", "ec_paramgen_curve:P-256"] if key_type == "ec" else []
+        self._openssl("req", "-new", "-newkey", key_type, *curve,
                       "-noenc", "-subj", f"/CN={name}", "-keyout", subject.key, "-out", "request")
         start, end = _times(period)
         self._ca("-batch", "-notext", "-in", "request", "-extfile", "extensions",

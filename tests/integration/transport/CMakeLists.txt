@@ -1,0 +1,16 @@
+# The TCP and TLS transports, on real processes.
+if(NOT GOSSIPOD_COMMAND OR NOT GOSSIPOD_WITH_ASIO OR NOT GOSSIPOD_WITH_TLS)
+  return()
+endif()
+
+add_executable(transport_c_member c_member.c)
+target_link_libraries(transport_c_member PRIVATE gossipod_options gossipod_capi)
+set_target_properties(transport_c_member PROPERTIES
+  C_STANDARD 99 C_STANDARD_REQUIRED ON C_EXTENSIONS OFF)
+add_dependencies(tests_integration transport_c_member)
+
+list(TRANSFORM gossipod_bodies PREPEND --transport= OUTPUT_VARIABLE backends)
+gossipod_agent_test(integration_transport integration transport_test.py ${backends}
+  --c-member=$<TARGET_FILE:transport_c_member> $<$<BOOL:${GOSSIPOD_WITH_OUTLETS}>:--http>)
+gossipod_agent_test(integration_transport_limits integration limits_test.py ${backends})
+gossipod_agent_test(interop_transport_manual interop manual_test.py)
