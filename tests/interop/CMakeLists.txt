@@ -80,7 +80,10 @@ if(GOSSIPOD_COMMAND)
     endblock()
     add_dependencies(tests_interop example_fleet_member example_fleet_member_cpp gossipod_python)
   endif()
-  gossipod_interop_test(interop_alertmanager alertmanager_test.py --command ${command})
+  gossipod_interop_test(interop_alertmanager alertmanager_test.py --command ${command}
+    $<$<BOOL:${GOSSIPOD_WITH_TLS}>:--tls>)
+  gossipod_interop_test(interop_fallback fallback_test.py
+    --command ${command} --peer ${peer} --serf "${GOSSIPOD_SERF}")
 endif()
 
 add_subdirectory(serf)

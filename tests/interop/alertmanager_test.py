@@ -1,6 +1,7 @@
-"""A node in a cluster of Debian's Alertmanager, as docs/migrating.md describes it.
+"""A node in a cluster of Debian's Alertmanager, as docs/migrating.md and docs/transports.md
+describe it.
 
-  alertmanager_test.py --command gossipod
+  alertmanager_test.py --command gossipod [--tls]
 """
 
 import argparse
@@ -18,6 +19,7 @@ from datetime import UTC, datetime, timedelta
 from pathlib import Path
 
 from support import runner, story
+from support.certificates import Authority
 from support.code_blocks import code_block
 from support.harness import PATIENCE, Node, Process, until
 from support.steady_ports import reserved
@@ -27,7 +29,7 @@ PROGRAM = "prometheus-alertmanager"
 
 
 class Alertmanager(Process):
-    def __init__(self, folder, peer):
+    def __init__(self, folder, peer, flags):
         self.addr, self.web = reserved(), reserved()
         config = Path(folder, "config.yml")
         config.write_text("route: {receiver: nobody}\nreceivers: [{name: nobody}]\n")
@@ -35,7 +37,7 @@ class Alertmanager(Process):
             [PROGRAM, f"--config.file={config}", f"--storage.path={folder}",
              f"--web.listen-address={self.web}", f"--cluster.listen-address={self.addr}",
              "--cluster.pushpull-interval=2s",  # repairs missed gossip before a wait times out
-             *([f"--cluster.peer={peer.addr}"] if peer else [])], "alertmanager")
+             *([f"--cluster.peer={peer.addr}"] if peer else []), *flags], "alertmanager")
         with self.closed_on_failure():
             until(lambda: "Listening on" in self.stderr(), "Alertmanager listens", self)
             self.name = self.api("status")["cluster"]["name"]
@@ -70,6 +72,9 @@ class Alertmanager(Process):
 
 
 class Cluster(unittest.TestCase):
+    alertmanager_flags = ()
+    node_flags = ()
+
     def setUp(self):
         self.first = self.start_alertmanager()
         self.second = self.start_alertmanager(self.first)
@@ -78,16 +83,17 @@ class Cluster(unittest.TestCase):
         for instance in (self.first, self.second):
             self.node.wait_kind("join", node=instance.name, addr=instance.addr)
 
-    def start_alertmanager(self, peer=None):
+    def start_alertmanager(self, peer=None, *flags):
         folder = self.enterContext(tempfile.TemporaryDirectory())
-        return self.enterContext(contextlib.closing(Alertmanager(folder, peer)))
+        return self.enterContext(contextlib.closing(
+            Alertmanager(folder, peer, [*self.alertmanager_flags, *flags])))
 
     def start_node(self, name=None):
         argv = [ARGS.command, *shlex.split(code_block("alertmanager-join"))[1:]]
         name = name or argv[argv.index("--name") + 1]
         for flag, value in (("--name", name), ("--bind", reserved()), ("--join", self.first.addr)):
             argv[argv.index(flag) + 1] = value
-        return self.enterContext(contextlib.closing(Node(argv, name)))
+        return self.enterContext(contextlib.closing(Node([*argv, *self.node_flags], name)))
 
     def wait_for_peers(self, *nodes):
         members = (self.first, self.second, *nodes)
@@ -144,13 +150,61 @@ class Cluster(unittest.TestCase):
         self.node.wait_kind("dead", node=self.second.name)
 
 
+class TlsCluster(Cluster):
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        ca = Authority(folder)
+        member = ca.issue("member", ["DNS:gossip.example"])
+        for name, path in (("ca.pem", ca.cert), ("member.pem", member.cert),
+                           ("member.key", member.key)):
+            shutil.copy(path, folder / name)
+        (folder / "tls.yml").write_text(code_block("alertmanager-tls-config"))
+        self.alertmanager_flags = [f"--cluster.tls-config={folder / 'tls.yml'}",
+                                   "--log.level=debug"]  # shows memberlist's log
+        self.node_flags = ["--packet-transport=tls", "--tls-server-name=gossip.example",
+                           f"--tls-ca-file={ca.cert}", f"--tls-cert-file={member.cert}",
+                           f"--tls-key-file={member.key}"]
+        super().setUp()
+
+    def test_the_node_crashes(self):
+        """Over TLS, Alertmanager abandons a probe whose connection is refused, so only another
+        node is certain to detect the crash.
+        """
+        witness = self.start_node("witness")
+        self.wait_for_peers(self.node, witness)
+        witness.wait_kind("join", node=self.node.name)
+        self.node.kill()
+        self.wait_for_peers(witness)
+        self.check_replication(self.first, self.second, "after the crash")
+
+    def test_an_instance_joins_the_node_and_many_probes_succeed(self):
+        node = self.node
+        third = self.start_alertmanager(node, "--cluster.probe-interval=500ms")
+        node.wait_kind("join", node=third.name, addr=third.addr)
+        self.wait_for_peers(node, third)
+        self.assertEqual(third.peers(), self.first.peers())
+        instances = (self.first, self.second, third)
+        for instance in instances * 20:
+            self.assertIsNone(node.ask(f"ping {instance.name}", "pinged")["error"], node.story())
+        answered = f'cluster_pings_seconds_count{{peer="{node.name}"}}'
+        until(lambda: node.ask("stats", "stats")["probes"] > 9 and third.metric(answered) > 5,
+              "three rounds of probes", node, third)
+        counters = node.ask("stats", "stats")
+        self.assertEqual({name: count for name, count in counters.items() if count and re.search(
+            "^drop_|^stream_drop|_failed|fallbacks|refutations|claims_suspect", name)}, {})
+        self.assertNotRegex(node.stderr(), "(warning|error) (?!late_turn)")
+        for instance in instances:
+            self.assertNotRegex(instance.stderr(), r"(?i)level=(warn|error)|\[ERR|\[WARN|failed")
+
+
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--command", required=True, type=story.executable)
+    parser.add_argument("--tls", action="store_true", help="the command was built with TLS")
     parser.add_argument("--only", help="tests whose name contains this")
     parser.parse_args(namespace=ARGS)
     story.executable(shutil.which(PROGRAM) or PROGRAM)
-    return runner.run([Cluster], 7, ARGS.only)
+    return runner.run([Cluster, *[TlsCluster] * ARGS.tls], 15, ARGS.only)
 
 
 if __name__ == "__main__":

@@ -23,13 +23,13 @@ VERSIONS = "2:5:5"
 
 
 class Agent(Process):
-    def __init__(self, serf, name, key=None, addr=None):
+    def __init__(self, serf, name, key=None, addr=None, prefix=()):
         self.serf = serf
         self.name = name
         self.addr = addr or reserved()
         self.rpc = reserved()
-        argv = [serf, "agent", f"-node={name}", f"-bind={self.addr}", f"-rpc-addr={self.rpc}",
-                "-profile=local", "-log-level=debug", "-tag", "color=blue"]
+        argv = [*prefix, serf, "agent", f"-node={name}", f"-bind={self.addr}",
+                f"-rpc-addr={self.rpc}", "-profile=local", "-log-level=debug", "-tag", "color=blue"]
         if key:
             argv.append("-encrypt=" + base64.b64encode(bytes.fromhex(key)).decode())
         # Only a file can say how often it asks for those who failed.
