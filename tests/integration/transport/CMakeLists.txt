@@ -12,5 +12,5 @@ add_dependencies(tests_integration transport_c_member)
 list(TRANSFORM gossipod_bodies PREPEND --transport= OUTPUT_VARIABLE backends)
 gossipod_agent_test(integration_transport integration transport_test.py ${backends}
   --c-member=$<TARGET_FILE:transport_c_member> $<$<BOOL:${GOSSIPOD_WITH_OUTLETS}>:--http>)
-gossipod_agent_test(integration_transport_limits integration limits_test.py ${backends})
+gossipod_agent_test(interop_transport_limits interop limits_test.py ${backends})
 gossipod_agent_test(interop_transport_manual interop manual_test.py)

@@ -112,9 +112,11 @@ class Rejection(TransportCase):
                              "is revoked", "revoked")
 
     def test_a_certificate_that_expires_while_connected(self):
-        a = self.node("a")
-        b = self.before_expiry(
-            lambda brief, name: self.join(a, self.node(name, self.tls_options(name, brief)))[1])
+        def connect_to_new_seed(brief, name):
+            return self.join(self.node(f"seed-{name}", suspicious_timeout="1s"),
+                             self.node(name, self.tls_options(name, brief)))
+
+        a, b = self.across_expiry(connect_to_new_seed)
         wait_for_log(a, "info", "tls_failed", "has expired")
         a.wait_kind("dead", node=b.name)
         self.assertEqual(stats(b)["tls_expiry"], 0)

@@ -13,7 +13,7 @@ import ssl
 import sys
 from pathlib import Path
 
-from support import runner
+from support import runner, sandbox
 from support.harness import PATIENCE, PAUSE, RESUME, until
 from support.steady_ports import steady_port
 from transport_fixture import TransportCase, on_backends, stats, wait_for_count, wait_for_probes
@@ -165,6 +165,7 @@ def main():
     parser.add_argument("--transport", action="append", default=[])
     parser.add_argument("--only")
     arguments = parser.parse_args()
+    sandbox.enter()  # so many sockets would slow down the other tests' search for free ports
     _, most = resource.getrlimit(resource.RLIMIT_NOFILE)
     resource.setrlimit(resource.RLIMIT_NOFILE, (most, most))
     return runner.run(on_backends([Limits], arguments.transport), 7, arguments.only)

@@ -96,7 +96,7 @@ class Renewal(ReloadCase):
             self.change(nodes, lambda: {"cert": [new.cert], "key": [new.key]})
             return nodes
 
-        nodes = self.before_expiry(connect_and_renew, seconds=7)
+        nodes = self.across_expiry(connect_and_renew, seconds=7)
         until(lambda: any(log_lines(node, "has expired") for node in nodes), "the expiry", *nodes)
         wait_for_probes(nodes, 3)
         self.assert_delivers(*nodes)

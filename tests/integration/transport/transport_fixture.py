@@ -106,20 +106,21 @@ class TransportCase(unittest.TestCase):
                 node.wait_kind("join", node=other.name)
         return nodes
 
-    def before_expiry(self, set_up, seconds=4):
-        """Returns set_up(certificate, unique name), with a certificate that expires soon
-        afterwards. If it expires too early, set_up runs again with a longer lifetime.
+    def across_expiry(self, set_up, seconds=4):
+        """Calls set_up(certificate, unique name), and returns its result once the certificate has
+        expired. If it expires too early, set_up runs again with a longer lifetime.
         """
-        deadline = time.time() + seconds - 1
+        expiry = time.time() + seconds
         certificate = self.issue(period=(timedelta(days=-1), timedelta(seconds=seconds)))
         try:
             result = set_up(certificate, f"brief-{seconds}")
-            if time.time() < deadline:
-                return result
         except AssertionError:
-            if time.time() < deadline:
+            if time.time() < expiry - 1:
                 raise
-        return self.before_expiry(set_up, 3 * seconds)
+        if time.time() >= expiry - 1:
+            return self.across_expiry(set_up, 2 * seconds)
+        until(lambda: time.time() > expiry, "the expiry", patience=seconds)
+        return result
 
     def assert_delivers(self, sender, *receivers):
         text = f"from {sender.name} at {sender.mark()}"
