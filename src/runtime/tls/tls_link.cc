@@ -131,11 +131,13 @@ class OpenSslLink final : public TlsLink {
   // --- Sink
 
   void on_stream_accepted(TimePoint now, StreamId id, const Endpoint& from) noexcept override {
+    had_event_ = true;
     streams_[id.value()] = std::make_shared<TlsStream>(id, from);
     sink().on_stream_accepted(now, id, from);
   }
 
   void on_stream_opened(TimePoint now, StreamId id) noexcept override {
+    had_event_ = true;
     if (const TlsStreamRef stream = find(id)) {
       stream->state = TlsStream::State::handshake;
       queue(*stream);
@@ -144,6 +146,7 @@ class OpenSslLink final : public TlsLink {
   }
 
   void on_stream_bytes(TimePoint now, StreamId id, Bytes bytes) noexcept override {
+    had_event_ = true;
     const TlsStreamRef stream = find(id);
     if (!stream) return sink().on_stream_bytes(now, id, bytes);
     if (bytes.empty()) return;
@@ -174,6 +177,7 @@ class OpenSslLink final : public TlsLink {
   // A crashed process sends no close_notify. Messages and frames state their lengths, so the end of
   // the connection alone cannot truncate one unnoticed.
   void on_stream_peer_finished(TimePoint now, StreamId id) noexcept override {
+    had_event_ = true;
     const TlsStreamRef stream = find(id);
     if (!stream) return sink().on_stream_peer_finished(now, id);
     stream->input_ended = true;
@@ -197,16 +201,22 @@ class OpenSslLink final : public TlsLink {
       review_at_ = now + tls_review_gap;
       review();
     }
+    const bool is_idle = !std::exchange(had_event_, false);
     if (!has_work()) return;
+    // Asio runs an iteration for each ready socket, so consecutive iterations share the budget.
+    const TimePoint start = host_.read_clock();
+    if (is_idle || start >= worked_until_ + tls_turn_time) budget_ = tls_turn_time;
+    if (budget_ <= Duration{0}) return;
     link().send({});
-    const TimePoint until = host_.read_clock() + tls_turn_time;
     do {
       // New inbound handshakes, which anybody can start, get at most every second step.
       serves_new_ = !serves_new_;
       auto& queue = !new_inbound_.empty() && (serves_new_ || work_.empty()) ? new_inbound_ : work_;
       const TlsStreamRef stream = find(queue.pop());
       if (stream) step(now, *stream);
-    } while (has_work() && host_.read_clock() < until);
+      worked_until_ = host_.read_clock();
+    } while (has_work() && worked_until_ - start < budget_);
+    budget_ -= worked_until_ - start;
   }
 
   [[nodiscard]] TimePoint next_deadline() const noexcept override {
@@ -382,6 +392,7 @@ class OpenSslLink final : public TlsLink {
 
   // The inner link reports the end. Returns true if the sink has yet to learn of it.
   [[nodiscard]] bool end(TimePoint now, StreamId id) {
+    had_event_ = true;
     const TlsStreamRef stream = find(id);
     if (!stream) return true;
     const bool is_in_handshake = stream->state == TlsStream::State::handshake;
@@ -405,6 +416,9 @@ class OpenSslLink final : public TlsLink {
   SourceQueue work_;
   SourceQueue new_inbound_;
   bool serves_new_ = true;
+  bool had_event_ = false;  // from a socket, in this iteration
+  Duration budget_ = tls_turn_time;
+  TimePoint worked_until_ = TimePoint::min();
   TimePoint review_at_ = TimePoint::min();
   std::array<std::uint8_t, tls_record_bytes_max> plaintext_{};
 };
