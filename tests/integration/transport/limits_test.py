@@ -20,12 +20,18 @@ from transport_fixture import TransportCase, on_backends, stats, wait_for_count,
 from wire_client import client_hello, connect, packet_frame, ping, tls_client
 
 CONNECTIONS = 1_000
+BURST = 100  # packets; a busy machine cannot serve many more within a probe's timeout
 MIB = 1 << 20
 
 
 def peak_memory(node):
     status = Path(f"/proc/{node.pid()}/status").read_text()
     return 1024 * int(re.search(r"VmHWM:\s*(\d+)", status)[1])
+
+
+def is_paused(node):
+    return all("T (stopped)" in status.read_text()
+               for status in Path(f"/proc/{node.pid()}/task").glob("*/status"))
 
 
 def has_sanitizer(node):
@@ -108,6 +114,7 @@ class Limits(TransportCase):
         wait_for_count(a, "streams_accepted", len(links))
         with select.epoll() as answers:  # it lists sockets in the order in which they became ready
             a.signal(PAUSE)
+            until(lambda: is_paused(a), "the pause", a, pause=0.01)
             for link in links:
                 answers.register(link, select.EPOLLIN | select.EPOLLONESHOT)
                 link.sendall(hello)
@@ -123,6 +130,8 @@ class Limits(TransportCase):
         for number, link in enumerate(links):
             with contextlib.suppress(OSError):  # the node may have closed it
                 link.sendall(packet_frame(f"{source(number)}:{self.port}", ping(self.a)))
+            if number % BURST == BURST - 1:
+                self.assertIsNone(self.b.ask("ping a", "pinged")["error"], self.b.story())
         self.check_undisturbed(CONNECTIONS * 64 * 1024)
 
     def test_servers_that_never_answer_the_client_hello(self):
@@ -138,12 +147,15 @@ class Limits(TransportCase):
 
     def test_a_peer_that_pings_and_never_reads(self):
         link, = self.established([connect(self.a)])
-        pings = packet_frame(f"127.0.0.1:{self.port}", ping(self.a)) * 2_000
-
-        def is_full():
+        pings = packet_frame(f"127.0.0.1:{self.port}", ping(self.a)) * 500
+        for sent in range(500, 500_000, 500):  # paced, because an overload is another matter
             link.sendall(pings)
-            return stats(self.a)["packets_not_sent"] > 10_000
-        until(is_full, "the node drops acks", self.a, pause=0.01)
+            until(lambda least=sent: stats(self.a)["packets_received"] >= least,
+                  "the node reads the pings", self.a, pause=0.005)
+            if stats(self.a)["packets_not_sent"] > 10_000:
+                break
+        else:
+            self.fail("the node never dropped an ack")
         self.check_undisturbed(8 * MIB)
 
     def test_a_member_that_stops_reading(self):
