@@ -62,6 +62,8 @@ def agent_tables(rows: list[Row]) -> str:
 def python_type(row: Row) -> str:
     if row["choices"]:
         return "Literal" + json.dumps(row["choices"])
+    if row["name"].endswith("_file"):
+        return "str | bytes | os.PathLike[str]"
     takes_bytes = row["kind"] == "text" and row["range"]
     return "str | bytes" if takes_bytes else PYTHON_TYPES[row["kind"]]
 

@@ -159,7 +159,7 @@ struct Stats {
   std::uint64_t state_maps = 0;
   std::uint64_t state_bytes = 0;
   std::uint64_t packet_connections = 0;
-  std::uint64_t tls_expiry = 0;  // seconds
+  std::uint64_t tls_expiry_seconds = 0;
 
   [[nodiscard]] std::uint64_t operator[](Counter counter) const {
     return counters[static_cast<std::size_t>(counter)];

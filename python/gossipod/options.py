@@ -72,10 +72,10 @@ class Options(TypedDict, total=False):
     # Transport and TLS
     packet_transport: Literal["udp", "tcp", "tls"]
     accept_transports: str
-    tls_ca_file: str | bytes
-    tls_cert_file: str | bytes
-    tls_key_file: str | bytes
-    tls_crl_file: str | bytes
+    tls_ca_file: str | bytes | os.PathLike[str]
+    tls_cert_file: str | bytes | os.PathLike[str]
+    tls_key_file: str | bytes | os.PathLike[str]
+    tls_crl_file: str | bytes | os.PathLike[str]
     tls_server_name: str | bytes
 
     # Network protocol

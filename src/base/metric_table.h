@@ -287,7 +287,7 @@ inline constexpr auto gauge_table = std::to_array<GaugeRow>({
     {&Stats::packet_connections, "packet_connections", "connections",
      "TCP or TLS connections that carry packets"},
     // 0 without TLS, and once it has expired.
-    {&Stats::tls_expiry, "tls_expiry", "seconds",
+    {&Stats::tls_expiry_seconds, "tls_expiry_seconds", "seconds",
      "time until this node's certificate or one of its issuers expires"},
 });
 

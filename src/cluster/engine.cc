@@ -85,7 +85,8 @@ void Engine::finish_iteration() {
 }
 
 void Engine::update_transport(TimePoint now, Stats& gauges) {
-  gauges.packet_connections = gauges.tls_expiry = 0;  // the nodes of a loop share the object
+  gauges.packet_connections = gauges.tls_expiry_seconds =
+      0;  // the nodes of a loop share the object
   if (transport_) transport_->update(now, gauges);
 }
 

@@ -124,9 +124,7 @@ StreamInput::Status StreamInput::advance() {
 }
 
 bool StreamInput::take_label() {
-  if (is_tls_record(buffer_)) {
-    return fail(Counter::stream_drop_type, "transport mismatch", false, "they use TLS, we do not");
-  }
+  if (is_tls_record(buffer_)) return fail_by_tls();
   std::size_t header = 0;
   switch (envelope_.check_label(buffer_, header)) {
     case envelope::Envelope::LabelCheck::more:
@@ -143,6 +141,7 @@ bool StreamInput::take_label() {
 
 bool StreamInput::take_frame_head() {
   if (buffer_.empty()) return wait();
+  if (is_tls_record(buffer_)) return fail_by_tls();  // a reply has no label
   if (wire::Type{buffer_[0]} != wire::Type::encrypted) {
     if (envelope_.must_be_sealed()) return fail_by_keys(Sealed::no);
     stage_ = Stage::inner;
@@ -248,6 +247,10 @@ bool StreamInput::fail(Counter reason, std::string_view what, bool answer, std::
 bool StreamInput::fail_by_keys(Sealed sealed) {
   return fail(Counter::stream_drop_unauthentic, "encryption mismatch", true,
               key_mismatch(sealed, envelope_));
+}
+
+bool StreamInput::fail_by_tls() {
+  return fail(Counter::stream_drop_type, "transport mismatch", false, "they use TLS, we do not");
 }
 
 bool StreamInput::replace(LargeBytes&& plain) {

@@ -81,6 +81,7 @@ class StreamInput {
   bool wait();  // for more bytes; without them the stream was cut
   bool fail(Counter reason, std::string_view what, bool answer = false, std::string detail = {});
   bool fail_by_keys(Sealed sealed);
+  bool fail_by_tls();
   // The layer is off: `plain` is all there is, and all that will come.
   bool replace(LargeBytes&& plain);
 

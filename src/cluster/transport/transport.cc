@@ -46,7 +46,7 @@ void Transport::update(TimePoint now, Stats& gauges) {
   gauges.packet_connections = framed_->connections();
   if (tls_ == nullptr) return;
   if (const auto loaded = watcher_->poll()) apply(now, *loaded);
-  gauges.tls_expiry = static_cast<std::uint64_t>(tls_->time_to_expiry().count());
+  gauges.tls_expiry_seconds = static_cast<std::uint64_t>(tls_->time_to_expiry().count());
 }
 
 void Transport::apply(TimePoint now, const CredentialsWatcher::Loaded& loaded) {

@@ -43,9 +43,9 @@ TEST(Tls, NewFilesTakeEffectAndInvalidOnesDoNot) {
   TestAuthority authority;
   const Config config = built(authority.secure(quick("anna"), "anna"));
   Gossipod anna = started(config);
-  EXPECT_LE(anna.stats().tls_expiry, 3600U);
+  EXPECT_LE(anna.stats().tls_expiry_seconds, 3600U);
   authority.issue("anna", 7200);
-  ASSERT_TRUE(eventually([&] { return anna.stats().tls_expiry > 3600; }));
+  ASSERT_TRUE(eventually([&] { return anna.stats().tls_expiry_seconds > 3600; }));
 
   const std::uint64_t failures = anna.stats()[Counter::tls_reloads_failed];
   std::filesystem::resize_file(config.tls_key_file, 100);

@@ -100,7 +100,7 @@ class Diagnostics(AgentCase):
         a, b, c = self.fleet("abc", kind=HttpAgent)
         a.ask("reach")
         metrics = a.call("GET", "/metrics").body.decode()
-        seconds = re.search(r"^gossipod_tls_expiry (\d+)$", metrics, re.M)[1]
+        seconds = re.search(r"^gossipod_tls_expiry_seconds (\d+)$", metrics, re.M)[1]
         self.assertAlmostEqual(int(seconds), 30 * 86_400, delta=600)
         self.assertEqual(a.get("/v1/self")["packet_transport"], "tls")
         c.signal(signal.SIGKILL)

@@ -119,7 +119,7 @@ class Rejection(TransportCase):
         a, b = self.across_expiry(connect_to_new_seed)
         wait_for_log(a, "info", "tls_failed", "has expired")
         a.wait_kind("dead", node=b.name)
-        self.assertEqual(stats(b)["tls_expiry"], 0)
+        self.assertEqual(stats(b)["tls_expiry_seconds"], 0)
         self.assertIn("has expired", a.join(b)["error"])
         self.assertIn(REJECTED + "expired", b.join(a)["error"])
         wait_for_log(b, "tls_failed", REJECTED + "expired")

@@ -69,12 +69,12 @@ class ReloadCase(TransportCase):
 class Renewal(ReloadCase):
     def check_renewal(self, a, replace):
         _, b = self.join(a, self.node("b"))
-        self.assertAlmostEqual(stats(a)["tls_expiry"], 30 * DAY, delta=600)
+        self.assertAlmostEqual(stats(a)["tls_expiry_seconds"], 30 * DAY, delta=600)
         new = self.issue(period=(timedelta(days=-1), timedelta(days=10)))
         replace(cert=[new.cert], key=[new.key])
         wait_for_log(a, "tls_reloaded")
         self.assert_presents(a, new)
-        self.assertAlmostEqual(stats(a)["tls_expiry"], 10 * DAY, delta=600)
+        self.assertAlmostEqual(stats(a)["tls_expiry_seconds"], 10 * DAY, delta=600)
         self.assert_delivers(a, b)
         self.assert_never_suspected(a, b)
         self.assertEqual(log_lines(b, "tls_"), [])
@@ -93,7 +93,7 @@ class Renewal(ReloadCase):
 
     def test_the_expiry_is_that_of_the_issuer_if_it_comes_first(self):
         a = self.node("a", self.tls_options("a", self.issue(period=LONGER)))
-        self.assertAlmostEqual(stats(a)["tls_expiry"], 30 * DAY, delta=600)
+        self.assertAlmostEqual(stats(a)["tls_expiry_seconds"], 30 * DAY, delta=600)
 
     def test_the_old_certificates_expire_after_the_renewal(self):
         new = self.issue()
