@@ -10,7 +10,7 @@ void Valve::release(TimePoint now) {
   shut_ = false;
   for (const auto& send : std::exchange(sent_, {})) send();
   is_stuck_ = nullptr;
-  if (std::exchange(frozen_, false)) sink_.on_turn(now, true);
+  if (std::exchange(frozen_, false)) sink().on_turn(now, true);
   const std::vector<StreamId> closed = std::exchange(closed_, {});
   for (const Arrived& arrived : std::exchange(arrived_, {})) {
     if (std::ranges::find(closed, arrived.stream) == closed.end()) arrived.deliver(now);
@@ -20,17 +20,17 @@ void Valve::release(TimePoint now) {
 // --- From the sink
 
 std::size_t Valve::send(std::span<const TxDatagram> batch) {
-  if (!shut_ && datagram_limit_ == SIZE_MAX) return link_->send(batch);
+  if (!shut_ && datagram_limit_ == SIZE_MAX) return link().send(batch);
   for (const TxDatagram& datagram : batch) {
     if (datagram.bytes.size() > datagram_limit_) continue;
     if (!shut_) {
-      link_->send({&datagram, 1});
+      link().send({&datagram, 1});
       continue;
     }
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};
     sent_.emplace_back([this, to = datagram.to.endpoint, bytes = std::move(bytes)] {
       const TxDatagram again{{to, {}}, bytes};
-      link_->send({&again, 1});
+      link().send({&again, 1});
     });
   }
   return batch.size();
@@ -38,31 +38,31 @@ std::size_t Valve::send(std::span<const TxDatagram> batch) {
 
 void Valve::open(StreamId stream, const Peer& to) {
   if (report_) peers_[stream.value()] = to.endpoint;
-  if (!shut_) return link_->open(stream, to);
-  sent_.emplace_back([this, stream, to = to.endpoint] { link_->open(stream, {to, {}}); });
+  if (!shut_) return link().open(stream, to);
+  sent_.emplace_back([this, stream, to = to.endpoint] { link().open(stream, {to, {}}); });
 }
 
 void Valve::write(StreamId stream, SharedBytes bytes) {
-  if (!shut_) return link_->write(stream, std::move(bytes));
+  if (!shut_) return link().write(stream, std::move(bytes));
   sent_.emplace_back(
-      [this, stream, bytes = std::move(bytes)]() mutable { link_->write(stream, bytes); });
+      [this, stream, bytes = std::move(bytes)]() mutable { link().write(stream, bytes); });
 }
 
 void Valve::finish(StreamId stream) {
-  if (!shut_) return link_->finish(stream);
-  sent_.emplace_back([this, stream] { link_->finish(stream); });
+  if (!shut_) return link().finish(stream);
+  sent_.emplace_back([this, stream] { link().finish(stream); });
 }
 
 void Valve::close(StreamId stream) {
-  if (!shut_) return link_->close(stream);
+  if (!shut_) return link().close(stream);
   closed_.push_back(stream);
-  sent_.emplace_back([this, stream] { link_->close(stream); });
+  sent_.emplace_back([this, stream] { link().close(stream); });
 }
 
 void Valve::reset(StreamId stream) {
-  if (!shut_) return link_->reset(stream);
+  if (!shut_) return link().reset(stream);
   closed_.push_back(stream);
-  sent_.emplace_back([this, stream] { link_->reset(stream); });
+  sent_.emplace_back([this, stream] { link().reset(stream); });
 }
 
 // --- From the link
@@ -77,65 +77,67 @@ void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
   if (report_) {
     for (const RxDatagram& datagram : batch) report_(datagram.arrival.from);
   }
-  if (!shut_) return sink_.on_packets(now, batch);
+  if (!shut_) return sink().on_packets(now, batch);
   for (const RxDatagram& datagram : batch) {
     std::vector<std::uint8_t> bytes{datagram.bytes.begin(), datagram.bytes.end()};
     enqueue({},
             [this, from = datagram.arrival.from, bytes = std::move(bytes)](TimePoint then) mutable {
               RxDatagram again{{from, then}, bytes};
-              sink_.on_packets(then, {&again, 1});
+              sink().on_packets(then, {&again, 1});
             });
   }
 }
 
 void Valve::on_stream_accepted(TimePoint now, StreamId stream, const Endpoint& from) noexcept {
   if (report_) peers_[stream.value()] = from;
-  if (!shut_) return sink_.on_stream_accepted(now, stream, from);
+  Endpoint seen = from;
+  if (proxy_) seen.ip = proxy_->ip;
+  if (!shut_) return sink().on_stream_accepted(now, stream, seen);
   enqueue(stream,
-          [this, stream, from](TimePoint then) { sink_.on_stream_accepted(then, stream, from); });
+          [this, stream, seen](TimePoint then) { sink().on_stream_accepted(then, stream, seen); });
 }
 
 void Valve::on_stream_opened(TimePoint now, StreamId stream) noexcept {
-  if (!shut_) return sink_.on_stream_opened(now, stream);
-  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_opened(then, stream); });
+  if (!shut_) return sink().on_stream_opened(now, stream);
+  enqueue(stream, [this, stream](TimePoint then) { sink().on_stream_opened(then, stream); });
 }
 
 void Valve::on_stream_bytes(TimePoint now, StreamId stream, Bytes bytes) noexcept {
   if (report_) report_(peers_[stream.value()]);
-  if (!shut_) return sink_.on_stream_bytes(now, stream, bytes);
+  if (!shut_) return sink().on_stream_bytes(now, stream, bytes);
   std::vector<std::uint8_t> copy{bytes.begin(), bytes.end()};
   enqueue(stream, [this, stream, copy = std::move(copy)](TimePoint then) {
-    sink_.on_stream_bytes(then, stream, copy);
+    sink().on_stream_bytes(then, stream, copy);
   });
 }
 
 void Valve::on_stream_written(TimePoint now, StreamId stream) noexcept {
-  if (!shut_) return sink_.on_stream_written(now, stream);
-  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_written(then, stream); });
+  if (!shut_) return sink().on_stream_written(now, stream);
+  enqueue(stream, [this, stream](TimePoint then) { sink().on_stream_written(then, stream); });
 }
 
 void Valve::on_stream_peer_finished(TimePoint now, StreamId stream) noexcept {
-  if (!shut_) return sink_.on_stream_peer_finished(now, stream);
-  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_peer_finished(then, stream); });
+  if (!shut_) return sink().on_stream_peer_finished(now, stream);
+  enqueue(stream, [this, stream](TimePoint then) { sink().on_stream_peer_finished(then, stream); });
 }
 
 void Valve::on_stream_refused(TimePoint now, StreamId stream) noexcept {
-  if (!shut_) return sink_.on_stream_refused(now, stream);
-  enqueue(stream, [this, stream](TimePoint then) { sink_.on_stream_refused(then, stream); });
+  if (!shut_) return sink().on_stream_refused(now, stream);
+  enqueue(stream, [this, stream](TimePoint then) { sink().on_stream_refused(then, stream); });
 }
 
 void Valve::on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
-  if (!shut_) return sink_.on_stream_failed(now, stream, why);
+  if (!shut_) return sink().on_stream_failed(now, stream, why);
   enqueue(stream,
-          [this, stream, why](TimePoint then) { sink_.on_stream_failed(then, stream, why); });
+          [this, stream, why](TimePoint then) { sink().on_stream_failed(then, stream, why); });
 }
 
 void Valve::on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept {
-  if (!shut_) return sink_.on_stream_closed(now, stream, why);
+  if (!shut_) return sink().on_stream_closed(now, stream, why);
   std::optional<Error> error;
   if (why != nullptr) error = *why;
   enqueue(stream, [this, stream, error = std::move(error)](TimePoint then) {
-    sink_.on_stream_closed(then, stream, error ? &*error : nullptr);
+    sink().on_stream_closed(then, stream, error ? &*error : nullptr);
   });
 }
 

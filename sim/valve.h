@@ -10,18 +10,19 @@
 #include <cstdint>
 #include <functional>
 #include <map>
-#include <memory>
+#include <optional>
 #include <span>
 #include <utility>
 #include <vector>
 
+#include "runtime/link_decorator.h"
+
 namespace gossipod::sim {
 
-class Valve final : public Sink, public Link {
+class Valve final : public runtime::LinkDecorator {
  public:
   // The sink must outlive the valve. The link is attached to the valve, so it is passed in later.
-  explicit Valve(Sink& sink) : sink_{sink} {}
-  void own(std::unique_ptr<Link> link) { link_ = std::move(link); }
+  explicit Valve(Sink& sink) : LinkDecorator{sink} {}
 
   void shut() { shut_ = true; }
   // Like shut(), but also stops the sink's loop iterations once `is_stuck` returns true. After the
@@ -35,29 +36,19 @@ class Valve final : public Sink, public Link {
   void release(TimePoint now);
   // Drops longer datagrams in both directions.
   void limit_datagrams(std::size_t bytes) { datagram_limit_ = bytes; }
+  // Accepted connections seem to come from this address, as behind a sidecar proxy.
+  void accept_from(const Endpoint& proxy) { proxy_ = proxy; }
 
   // Reports the source of each datagram and of each piece of a stream that arrives.
   void on_input(std::function<void(const Endpoint&)> report) { report_ = std::move(report); }
 
   // --- Link
-  [[nodiscard]] Endpoint local() const override { return link_->local(); }
-  [[nodiscard]] std::size_t datagram_bytes_max() const override {
-    return link_->datagram_bytes_max();
-  }
-  [[nodiscard]] bool secured() const override { return link_->secured(); }
-  [[nodiscard]] bool sends_from_local() const override { return link_->sends_from_local(); }
-  [[nodiscard]] bool keeps_streams() const override { return link_->keeps_streams(); }
   std::size_t send(std::span<const TxDatagram> batch) override;
   void open(StreamId stream, const Peer& to) override;
   void write(StreamId stream, SharedBytes bytes) override;
   void finish(StreamId stream) override;
   void close(StreamId stream) override;
   void reset(StreamId stream) override;
-  void pause(StreamId stream, bool paused) override { link_->pause(stream, paused); }
-  bool keep(StreamId stream) override { return link_->keep(stream); }
-  [[nodiscard]] std::optional<StreamEnds> ends(StreamId stream) const override {
-    return link_->ends(stream);
-  }
 
   // --- Sink
   void on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept override;
@@ -71,11 +62,11 @@ class Valve final : public Sink, public Link {
   void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override;
   void on_turn(TimePoint now, bool drained) noexcept override {
     if (frozen_) return;
-    sink_.on_turn(now, drained || shut_);
+    sink().on_turn(now, drained || shut_);
     frozen_ = is_stuck_ && is_stuck_();
   }
   [[nodiscard]] TimePoint next_deadline() const noexcept override {
-    return frozen_ ? never : sink_.next_deadline();
+    return frozen_ ? never : sink().next_deadline();
   }
 
  private:
@@ -85,10 +76,9 @@ class Valve final : public Sink, public Link {
   };
   void enqueue(StreamId stream, std::function<void(TimePoint)> deliver);
 
-  Sink& sink_;
   std::function<void(const Endpoint&)> report_;
   std::map<std::uint32_t, Endpoint> peers_;  // of all streams so far, if inputs are reported
-  std::unique_ptr<Link> link_;
+  std::optional<Endpoint> proxy_;
   std::size_t datagram_limit_ = SIZE_MAX;
   bool shut_ = false;
   bool frozen_ = false;

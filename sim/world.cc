@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "runtime/driver.h"
+#include "runtime/framed/framed_link.h"
 #include "runtime/turn_buffers.h"
 #include "valve.h"
 
@@ -23,12 +24,26 @@ struct World::Shared {
 
 constexpr std::uint16_t member_port = 7946;
 constexpr std::uint16_t nat_port = 17946;
+constexpr std::string_view proxy_ip = "127.0.0.6";
 
-struct World::Running {
+// driver ── FramedLink, unless the member lacks it ── Valve ── virtual link
+struct World::Running final : runtime::TransportHost {
   using Session = session::Session<swim::Node>;
+  explicit Running(const Loop& shared) : loop{shared} {}
+
+  [[nodiscard]] TimePoint read_clock() override { return loop.now(); }
+  [[nodiscard]] Endpoint advertised() const override {
+    const swim::Node& node = session->machine();
+    return node.member(node.self()).identity->endpoint();
+  }
+  [[nodiscard]] bool is_short_of_descriptors() const override { return false; }
+
+  const Loop& loop;
   Counters counters;
   std::optional<runtime::Driver<Session>> driver;
-  std::optional<Valve> valve;  // its link
+  std::unique_ptr<Link> link;  // owns the next two
+  runtime::FramedLink* framed = nullptr;
+  Valve* valve = nullptr;
   std::optional<Session> session;
   std::uint32_t turns = 0;
   std::uint32_t overdue_turns = 0;  // running
@@ -38,7 +53,7 @@ struct World::Running {
 
   ~Running() {
     if (driver) driver->part();
-    valve.reset();
+    link.reset();
     session.reset();
   }
 };
@@ -68,6 +83,35 @@ void World::put_behind_nat(std::size_t member) {
   loop_.set_nat(address_of(member), outside);
 }
 
+void World::put_behind_proxy(std::size_t member, VirtualProxy proxy) {
+  loop_.set_proxy(address_of(member), proxy);
+  members_[member].has_proxy = true;
+  if (runs(member)) members_[member].node->valve->accept_from(*Endpoint::from_ip(proxy_ip, 0));
+}
+
+void World::attach(std::size_t index, const Config& config, Running& node, Observer* observer) {
+  std::unique_ptr<runtime::FramedLink> framed;
+  if (!options_.lacks_framing || !options_.lacks_framing(index)) {
+    const runtime::TransportContext context{&node, &loop_.entropy(), &node.counters, observer,
+                                            options_.connections_max};
+    framed = std::make_unique<runtime::FramedLink>(*node.driver, config, context);
+  }
+  auto valve = std::make_unique<Valve>(framed ? static_cast<Sink&>(*framed) : *node.driver);
+  auto attached = loop_.attach(
+      {config.bind, config.socket_buffer_bytes, config.accepts(PacketTransport::udp)}, *valve);
+  GOSSIPOD_ASSERT(attached.has_value());
+  valve->own(std::move(*attached));
+  if (members_[members_[index].host.value_or(index)].has_proxy) {
+    valve->accept_from(*Endpoint::from_ip(proxy_ip, 0));
+  }
+  node.framed = framed.get();
+  node.valve = valve.get();
+  node.link = std::move(valve);
+  if (!framed) return;
+  framed->own(std::move(node.link));
+  node.link = std::move(framed);
+}
+
 Config World::config_of(std::size_t member) const {
   ConfigBuilder builder;
   builder.with_name(name_of(member))
@@ -84,26 +128,24 @@ void World::start(std::size_t index) {
   Member& member = members_[index];
   GOSSIPOD_ASSERT(member.node == nullptr);
   const Config config = config_of(index);
-  auto node = std::make_unique<Running>();
+  auto node = std::make_unique<Running>(loop_);
   node->driver.emplace(shared_->buffers, node->counters,
                        [this, index](TimePoint now) { on_turn(index, now); });
-  Valve& link = node->valve.emplace(*node->driver);
-  auto attached = loop_.attach({config.bind, config.socket_buffer_bytes}, link);
-  GOSSIPOD_ASSERT(attached.has_value());
-  link.own(std::move(*attached));
+  Observer* const observer = options_.observer ? options_.observer(index) : nullptr;
+  attach(index, config, *node, observer);
+  Link& link = *node->link;
   if (options_.measures_silence) {
-    link.on_input([this, &last = node->last_input](const Endpoint& from) {
+    node->valve->on_input([this, &last = node->last_input](const Endpoint& from) {
       Endpoint source = from;
       if (source.port == nat_port) source.port = member_port;
       last[source] = now();
     });
   }
-  Observer* const observer = options_.observer ? options_.observer(index) : nullptr;
   // Each life of each member has dice of its own.
   const std::uint64_t dice = seed_ * 1'000'003 + index * 1009 + member.lives++;
   const Duration ahead = options_.wall_clock ? options_.wall_clock(index) : Duration{0};
   if (options_.on_start) options_.on_start(index, config);
-  const swim::NodeContext context{.seed = dice,
+  swim::NodeContext context{.seed = dice,
                                   .local = link.local(),
                                   .sends_from_local = link.sends_from_local(),
                                   .keeps_streams = link.keeps_streams(),
@@ -113,6 +155,9 @@ void World::start(std::size_t index) {
                                   .counters = &node->counters,
                                   .wall_clock = now().time_since_epoch() + ahead,
                                   .stream_ends = [&link](StreamId id) { return link.ends(id); }};
+  if (runtime::FramedLink* const framed = node->framed) {
+    context.use_connection = [framed](const Endpoint& to) { framed->use_connection(to); };
+  }
   const session::SessionContext around{.entropy = &loop_.entropy(),
                                        .scratch = &shared_->scratch,
                                        .observer = observer,
@@ -338,6 +383,7 @@ Stats World::gauges(std::size_t member) const {
   Stats stats;
   running.session->machine().fill(stats);
   stats.streams_open = running.session->streams();
+  stats.packet_connections = running.framed != nullptr ? running.framed->connections() : 0;
   return stats;
 }
 

@@ -11,6 +11,7 @@
 
 #include <gossipod/bytes.h>
 #include <gossipod/config.h>
+#include <gossipod/limits.h>
 #include <gossipod/observer.h>
 #include <gossipod/stats.h>
 #include <gossipod/swim/node.h>
@@ -43,6 +44,9 @@ struct WorldOptions {
   // Invariants of one member in so many of its turns are checked in full; the cheap ones always.
   std::uint32_t check_every = 16;
   bool measures_silence = false;  // see Heard::silence
+  // True if member i knows no packet connections, like memberlist and older releases.
+  std::function<bool(std::size_t)> lacks_framing{};
+  std::size_t connections_max = limits::packet_connections_max;  // of each member
 };
 
 // Something a member told its application, and when.
@@ -109,6 +113,8 @@ class World {
   void put_behind_nat(std::size_t member);     // its datagrams come from another port
   void deafen(std::size_t member);             // hears no datagrams; streams pass
   void mute(std::size_t member);               // nobody hears its datagrams; streams pass
+  // A sidecar carries its TCP connections, and those that it accepts come from a loopback address.
+  void put_behind_proxy(std::size_t member, VirtualProxy proxy);
   // Longer datagrams from and to this process are dropped.
   void limit_datagrams(std::size_t member, std::size_t bytes);
   // A datagram of the script's own making, from that member's socket.
@@ -169,8 +175,10 @@ class World {
     std::uint32_t lives = 0;
     std::string metadata;
     std::optional<std::size_t> host;  // whose address it reuses
+    bool has_proxy = false;
   };
   [[nodiscard]] Config config_of(std::size_t member) const;
+  void attach(std::size_t index, const Config& config, Running& node, Observer* observer);
   void touch(std::size_t member);
   void on_turn(std::size_t member, TimePoint now);
   void listen(std::size_t member, TimePoint now);

@@ -88,7 +88,7 @@ PUBLIC_ONLY = {
                 "wire/value_scanner.h", "cluster/events/serf_queue.h",
                 "runtime/sockets/address.h", "runtime/sockets/routes.h"],
     "sim": ["sim/", "contract/", "schedules/", "runtime/virtual/", "runtime/driver.h",
-            "runtime/turn_buffers.h"],
+            "runtime/turn_buffers.h", "runtime/link_decorator.h", "runtime/framed/framed_link.h"],
     "examples": [],
 }
 

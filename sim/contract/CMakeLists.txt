@@ -12,8 +12,8 @@ target_link_libraries(gossipod_checker
   PUBLIC gossipod_base PRIVATE gossipod_options nlohmann_json::nlohmann_json)
 
 add_library(gossipod_contract STATIC
-  generator/application.cc generator/episodes.cc generator/generate.cc generator/network.cc
-  generator/plan.cc generator/process_loop.cc generator/schedule.cc)
+  generator/application.cc generator/episodes.cc generator/generate.cc generator/migration.cc
+  generator/network.cc generator/plan.cc generator/process_loop.cc generator/schedule.cc)
 gossipod_quick(gossipod_contract)
 target_link_libraries(gossipod_contract
   PUBLIC gossipod_checker gossipod_cluster gossipod_schedules PRIVATE gossipod_options)

@@ -21,6 +21,7 @@ struct Options {
   std::uint64_t count = 1000;
   unsigned threads = std::max(1U, std::thread::hardware_concurrency());
   std::size_t shown = 5;
+  Variant variant = Variant::udp;
   std::string only;
   bool brief = false;
   bool dump = false;
@@ -61,7 +62,7 @@ int check_file(const std::string& path, const Options& options) {
 }
 
 int explain_seed(std::uint64_t seed, const Options& options) {
-  const Schedule schedule = generate(seed);
+  const Schedule schedule = generate(seed, options.variant);
   if (!options.dump) print(describe(schedule));
   std::fflush(stdout);  // the run may fail an assertion
   const Stage::Log log = [](const std::string& line) { print(line + "\n"); };
@@ -82,12 +83,13 @@ int run_seeds(const Options& options) {
   std::size_t failed = 0;
   const auto work = [&] {
     for (std::uint64_t i = next++; i < options.count; i = next++) {
-      const Report report = run(generate(options.first + i)).report;
+      const std::uint64_t seed = options.first + i;
+      const Report report = run(generate(seed, options.variant)).report;
       const std::lock_guard lock{mutex};
       total.add_counts(report);
       if (report.total().violated > 0) ++failed;
       for (const Violation& violation : report.violations()) {
-        violations[violation.obligation.check][options.first + i] = violation.text;
+        violations[violation.obligation.check][seed] = violation.text;
       }
       if (i > 0 && i % 2000 == 0) {
         std::fprintf(stderr, "contract: %s schedules, %zu failed\n", std::to_string(i).c_str(),
@@ -131,6 +133,14 @@ int main(int argc, char** argv) {
   app.add_option("--count", options.count, "Number of schedules (default: 1000)");
   app.add_option("--threads", options.threads, "Default: one for each core")
       ->check(CLI::PositiveNumber);
+  std::map<std::string, contract::Variant> variants;
+  for (const contract::Text name : contract::variant_names) {
+    variants.emplace(name, static_cast<contract::Variant>(variants.size()));
+  }
+  app.add_option_function<std::string>(
+         "--variant", [&](const std::string& name) { options.variant = variants.at(name); },
+         "How packets travel (default: udp)")
+      ->check(CLI::IsMember(variants));
   app.add_option("--show", options.shown, "Seeds to list for each check (default: 5)");
   CLI::Option* explain = app.add_option(
       "--explain", seed, "Print this seed's schedule and its shortest violating histories");

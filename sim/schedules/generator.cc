@@ -15,13 +15,18 @@ using std::chrono::seconds;
 // Each statement draws at most once, because the order of evaluation within one is unspecified.
 class Generator {
  public:
-  explicit Generator(std::uint64_t seed) : rng_{seed}, schedule_{cluster(seed)} {}
+  Generator(std::uint64_t seed, PacketTransport transport) : rng_{seed}, schedule_{cluster(seed)} {
+    schedule_.transport = transport;
+  }
 
   Schedule generate() {
     choose_victims();
     const auto count = pick<std::size_t>({1, 1, 2, 2, 3});
     while (schedule_.faults.size() < count) {
       const auto family = static_cast<Family>(index_below(family_names.size()));
+      // Without UDP, the first has no effect and the second is a partition.
+      const bool blocks_protocol = family == Family::udp_blocked || family == Family::tcp_blocked;
+      if (blocks_protocol && schedule_.uses_tcp()) continue;
       if (!schedule_.find(family)) schedule_.faults.push_back(fault_of(family));
     }
     schedule_.crash.at = earliest_crash_ + between({}, 6 * bounds_.interval);
@@ -128,7 +133,7 @@ class Generator {
         if (percent(50)) std::swap(fault.subjects, fault.peers);
         fault.both_ways = false;
         fault.drops_udp = true;
-        fault.tcp = pick({Tcp::pass, Tcp::drop});
+        fault.tcp = schedule_.uses_tcp() ? Tcp::drop : pick({Tcp::pass, Tcp::drop});
         break;
       case Family::partition:
         block(fault, 0);
@@ -245,6 +250,6 @@ class Generator {
 
 }  // namespace
 
-Schedule generate(std::uint64_t seed) { return Generator{seed}.generate(); }
+Schedule generate(std::uint64_t seed, PacketTransport transport) { return Generator{seed, transport}.generate(); }
 
 }  // namespace gossipod::sim::schedules

@@ -25,7 +25,12 @@ struct Options {
   unsigned threads = std::max(1U, std::thread::hardware_concurrency());
   std::string family;
   bool only_ours = false;
+  bool tcp = false;
   std::size_t shown = 10;
+
+  [[nodiscard]] PacketTransport transport() const {
+    return tcp ? PacketTransport::tcp : PacketTransport::udp;
+  }
 };
 
 void print(const std::string& text) { std::fputs(text.c_str(), stdout); }
@@ -37,7 +42,7 @@ void print_outcome(const std::string& title, const Outcome& outcome) {
 }
 
 int explain(std::uint64_t seed, const Options& options) {
-  const Schedule schedule = generate(seed);
+  const Schedule schedule = generate(seed, options.transport());
   print(describe(schedule));
   std::fflush(stdout);  // the run may fail an assertion
   const Trial trial = run_trial(schedule, !options.only_ours);
@@ -53,7 +58,7 @@ std::vector<std::uint64_t> seeds_of(const Options& options) {
   };
   std::vector<std::uint64_t> seeds;
   for (std::uint64_t seed = options.first; seeds.size() < options.count; ++seed) {
-    if (options.family.empty() || std::ranges::any_of(generate(seed).faults, is_wanted)) {
+    if (options.family.empty() || std::ranges::any_of(generate(seed, options.transport()).faults, is_wanted)) {
       seeds.push_back(seed);
     }
   }
@@ -76,7 +81,7 @@ int run_many(const Options& options) {
   std::size_t failed = 0;
   const auto work = [&] {
     for (std::size_t i = next++; i < seeds.size(); i = next++) {
-      const Schedule schedule = generate(seeds[i]);
+      const Schedule schedule = generate(seeds[i], options.transport());
       const Trial trial = run_trial(schedule, !options.only_ours);
       const std::lock_guard lock{mutex};
       summary.add(schedule, trial);
@@ -131,6 +136,7 @@ int main(int argc, char** argv) {
   app.add_option("--family", options.family, "Only schedules that contain this fault family")
       ->check(CLI::IsMember(families));
   app.add_flag("--only-ours", options.only_ours, "Skip the comparison with memberlist's rules");
+  app.add_flag("--tcp", options.tcp, "Send packets over TCP instead of UDP");
   app.add_option("--show", options.shown, "Violations to list for each check (default: 10)");
   const CLI::Option* explain =
       app.add_option("--explain", seed, "Print the schedule and the events of this seed");

@@ -62,6 +62,7 @@ std::string describe(const Schedule& schedule) {
   std::string text = "seed " + std::to_string(schedule.seed) + ": " +
                      std::to_string(schedule.members) + " members, " +
                      std::string{name_of(schedule.profile)};
+  if (schedule.uses_tcp()) text += ", packets over TCP";
   if (schedule.encrypted) text += ", encrypted";
   if (schedule.memberlist_members != 0) {
     text += ", memberlist's rules on " + members_text(schedule.memberlist_members);

@@ -104,7 +104,9 @@ struct Schedule {
   Members memberlist_members = 0;  // those that follow memberlist's rules in a mixed cluster
   std::vector<Fault> faults{};     // all reboots end before the crash
   Crash crash{};
+  PacketTransport transport = PacketTransport::udp;
 
+  [[nodiscard]] bool uses_tcp() const { return transport == PacketTransport::tcp; }
   [[nodiscard]] const Fault* find(Family family) const;
   // Including a member that reuses an address.
   [[nodiscard]] std::size_t size() const { return members + (find(Family::address_reuse) ? 1 : 0); }

@@ -46,6 +46,12 @@ Epoch Truth::epoch_from(Duration begin) const {
     epoch.udp[member] = others & ~no_udp[member];
     epoch.tcp[member] = others & ~no_tcp[member] & ~epoch.refused[member];
   }
+  if (!schedule_.uses_tcp()) return epoch;
+  // A connection carries packets in both directions, whoever has opened it.
+  epoch.udp = epoch.tcp;
+  for (const std::size_t member : list_of(epoch.running)) {
+    for (const std::size_t other : list_of(epoch.tcp[member])) epoch.udp[other] |= only(member);
+  }
   return epoch;
 }
 

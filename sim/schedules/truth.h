@@ -15,7 +15,7 @@ struct Epoch {
   Duration end = forever;
   Members running = 0;
   // By member: the running members with which it can complete a round trip.
-  std::vector<Members> udp{};
+  std::vector<Members> udp{};  // by packets, even if their transport is TCP
   std::vector<Members> tcp{};
   std::vector<Members> refused{};  // by member: where a firewall resets its connections
 

@@ -9,15 +9,21 @@ namespace gossipod::sim::schedules {
 WorldOptions world_options(const Schedule& schedule, Rules rules) {
   const auto configure = [&schedule, rules](std::size_t member, Config& config) {
     if (schedule.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
+    config.packet_transport = schedule.transport;
     if (rules == Rules::gossipod && has(schedule.checked(), member)) return;
     experiments::use_memberlist_rules(config);
     config.excuse_late_turns = false;
+  };
+  // Members with memberlist's rules need the framing only if there is no UDP.
+  const auto lacks_framing = [&schedule, rules](std::size_t member) {
+    return !schedule.uses_tcp() && (rules != Rules::gossipod || !has(schedule.checked(), member));
   };
   return {.members = schedule.size(),
           .configure = configure,
           .network = schedule.profile,
           .check_every = 64,
-          .measures_silence = true};
+          .measures_silence = true,
+.lacks_framing = lacks_framing};
 }
 
 World& warm_up(World& world, const Truth& truth) {
@@ -27,7 +33,7 @@ World& warm_up(World& world, const Truth& truth) {
   }
   for (const Fault& fault : schedule.faults) {
     for (const std::size_t member : list_of(fault.proxied)) {
-      world.loop().set_proxy(world.address_of(member), fault.proxy);
+      world.put_behind_proxy(member, fault.proxy);
       if (fault.has_nat) world.put_behind_nat(member);
     }
   }

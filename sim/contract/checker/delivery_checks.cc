@@ -102,7 +102,7 @@ class Receiver {
         recipient_until = std::min(recipient_until, call->t);
       if (!standing || !call->ok() || !is_addressed(*call)) continue;
       const Message& message = model_.message(call->id);
-      check_at_leave(message, *standing);
+      check_at_leave(message);
       if (standing->is_recipient &&
           (check_in_time(message, *standing) || check_passed_on(message))) {
         continue;
@@ -274,8 +274,8 @@ class Receiver {
     return require_delivery(check, message, deadline);
   }
 
-  // The members that have received the message over UDP, from its sender or from each other. A
-  // history does not show push-pulls, so a copy that could have come either way counts as UDP.
+  // The members that have received the message in packets, from its sender or from each other. A
+  // history does not show push-pulls, so a copy that could have come either way counts.
   [[nodiscard]] std::vector<Delivery> holders(const Message& message) const {
     std::vector<Delivery> in_order = message.deliveries;
     std::ranges::stable_sort(in_order, {}, [](const Delivery& one) { return one.record->t; });
@@ -289,7 +289,7 @@ class Receiver {
       const auto could_pass = [&](const Delivery& earlier) {
         return model_.connection(*earlier.by, member).direct.covers(message.call->t, to);
       };
-      // Only events also travel over TCP.
+      // Only events also travel in push-pulls.
       if (message.call->kind != Kind::event ||
           model_.connection(*message.sender, member).any.touches(from, to) ||
           std::ranges::any_of(found, could_pass)) {
@@ -376,7 +376,7 @@ class Receiver {
     });
   }
 
-  void check_at_leave(const Message& message, const Standing& standing) {
+  void check_at_leave(const Message& message) {
     const Process& sender = *message.sender;
     const auto leave = std::ranges::find_if(sender.leaves, &Record::ok);
     if (leave == sender.leaves.end()) return;
@@ -385,9 +385,6 @@ class Receiver {
     if (message.call->t2 >= left - sender.lag && message.call->t2 > (*leave)->t) return;
     const bool is_listed = sender.listing(self_.name).alive.covers(left - sender.lag, left);
     if (!is_listed && !is_lost_while_cut_off(sender, **leave)) return;
-    const bool has_udp = model_.path(sender, self_).udp.touches((*leave)->t, left) ||
-                         connection_->any.touches((*leave)->t, left);
-    if (!standing.is_recipient && !has_udp) return;  // exception 12
     require_report(Check::leave_delivers, message, left, lacks_at_leave_);
   }
 

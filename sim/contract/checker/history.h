@@ -57,6 +57,8 @@ struct Settings {
   bool state = false;
   bool snapshot = false;
   bool polls = false;
+  bool datagrams = true;
+  bool fallback = true;
   std::uint64_t state_bytes = 256 << 20;
   std::uint64_t queue_bytes = 8 << 20;
   std::uint64_t bandwidth = 16 << 20;

@@ -17,7 +17,7 @@ Seconds transit(const Model& model, const Process& process, const Message& messa
       message.deliveries, [&](const Delivery& one) { return one.record->t < end; });
   const double hops = std::max(bounds::hops, static_cast<double>(earlier));
   const bool relayed =
-      !model.path(*message.sender, process).udp.covers(sent - bounds::delivery, end);
+      !model.configured_path(*message.sender, process).covers(sent - bounds::delivery, end);
   return hops * (model.highest_latency(sent, end) + bounds::age_resolution) +
          (relayed ? bounds::time_in_relay : 0);
 }

@@ -93,6 +93,12 @@ const Path& Model::path(const Process& from, const Process& to) const {
                           Spans{slow},    Spans{narrow},  Spans{udp_severed} & Spans{tcp_severed}};
 }
 
+Spans Model::configured_path(const Process& a, const Process& b) const {
+  const Path& between = path(a, b);
+  if (a.settings.datagrams != b.settings.datagrams) return between.udp & between.tcp;
+  return a.settings.datagrams ? between.udp : between.tcp;
+}
+
 const Connection& Model::connection(const Process& a, const Process& b) const {
   const auto [entry, is_new] = connections_.try_emplace(std::minmax(&a, &b, std::less<>{}));
   if (is_new) entry->second = connect(a, b);
@@ -103,18 +109,20 @@ Connection Model::connect(const Process& a, const Process& b) const {
   const Spans both = a.active & b.active;
   if (&a == &b) return {both, both, both, both, both};
   const Path& between = path(a, b);
-  Connection result{.direct = both & between.udp};
+  const Spans configured = configured_path(a, b);
+  const bool falls_back = a.settings.fallback && b.settings.fallback;
+  Connection result{.direct = both & (falls_back ? configured | between.tcp : configured)};
   result.any = result.direct;
   Spans lossy = between.lossy;
   Spans slow = between.slow;
-  const Spans blocked = both - between.udp;
+  const Spans blocked = both - result.direct;
   for (const Process& relay : processes_) {
     if (blocked.empty()) break;
     if (!relay.settings.multicast || !overlap(relay, a)) continue;
     const Path& first = path(a, relay);
     const Path& second = path(relay, b);
     const Spans relayed =
-        blocked & relay.active & first.udp & second.udp & mutual(a, relay) & mutual(relay, b);
+        blocked & relay.active & configured_path(a, relay) & configured_path(relay, b) & mutual(a, relay) & mutual(relay, b);
     if (relayed.empty()) continue;
     result.any = result.any | relayed;
     lossy = lossy | (relayed & (first.lossy | second.lossy));

@@ -54,6 +54,8 @@ class Model {
   [[nodiscard]] const Message& message(std::uint64_t id) const { return messages_.at(id); }
 
   [[nodiscard]] const Path& path(const Process& from, const Process& to) const;
+  // When the transports that the two have configured pass between them.
+  [[nodiscard]] Spans configured_path(const Process& a, const Process& b) const;
   [[nodiscard]] const Connection& connection(const Process& a, const Process& b) const;
   // These two are about the faults that may be in effect anywhere in the network.
   [[nodiscard]] Spans during(bool (*matches)(const Fault&)) const;

@@ -70,6 +70,8 @@ Config config_of(const Setup& setup) {
                        .with_packet_bytes(setup.packet_bytes)
                        .with_event_queue_bytes(setup.queue_bytes)
                        .with_broadcast_bandwidth(setup.bandwidth)
+                       .with_packet_transport(setup.transport)
+                       .with_accept_transports(setup.accepts_both ? "udp, tcp" : "")
                        .build();
   if (setup.advertised_host) config.advertise = Network::endpoint_of(*setup.advertised_host);
   if (setup.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
@@ -95,7 +97,8 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
       .fits =
           [this](const TxDatagram& datagram) { return stage_.network.fits(setup_.host, datagram); },
       .destination = std::bind_front(&Network::destination_of, &stage.network),
-      .source = std::bind_front(&Network::apparent_source, &stage.network)};
+      .source = std::bind_front(&Network::apparent_source, &stage.network),
+.stream_source = std::bind_front(&Network::stream_source, &stage.network, setup.host)};
   loop_ = std::make_shared<ProcessLoop>(stage.network.loop(), std::chrono::years{50} + setup.clock,
                                         std::move(hooks));
   const Config config = config_of(setup);
@@ -110,6 +113,7 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
       .multicast = setup.multicast,
       .state = setup.state,
       .polls = true,
+      .datagrams = setup.transport == PacketTransport::udp,
       .queue_bytes = setup.queue_bytes,
       .bandwidth = setup.bandwidth,
       .interval = seconds_of(config.probing_interval),

@@ -28,6 +28,8 @@ struct Setup {
   std::size_t queue_bytes = 8 << 20;
   std::uint32_t bandwidth = 16 << 20;
   Duration clock{};
+  PacketTransport transport = PacketTransport::udp;
+  bool accepts_both = false;  // UDP and TCP
 };
 
 // Broadcasts, or events if the process has the Serf layer.

@@ -129,7 +129,7 @@ void middlebox(Plan& plan, Duration at) {
              for (const std::size_t host : list_of(hosts)) {
                if (kind == 0) loop.forget_flows(Network::endpoint_of(host), then);
                if (kind == 1) loop.set_flow_timeout(Network::endpoint_of(host), 10s, then);
-               if (kind == 2) loop.set_proxy(Network::endpoint_of(host), proxy);
+               if (kind == 2) cluster.stage.network.add_proxy(host, proxy);
              }
            });
   if (kind == 2) plan.end(at + 1s, plan.one_of(hosts), Ending::kill);
@@ -322,6 +322,23 @@ void add_borrowed_address(Plan& plan, Duration at) {
   plan.traffic(from, until - from, plan.all(), 15);
   plan.end(until, borrower.host, plan.pick({Ending::stop, Ending::kill, Ending::lost_host}));
   plan.add(until, {}, [](Cluster& cluster) { cluster.stage.network.return_address(); });
+}
+
+void add_udp_firewall(Plan& plan) {
+  const Hosts hosts = plan.percent(40) ? plan.all() : plan.one_or_some();
+  NetworkFault fault{.from = hosts, .to = plan.all(), .drops_udp = true};
+  fault.both_ways = plan.percent(70);
+  if (plan.percent(50)) std::swap(fault.from, fault.to);
+  const Duration at = plan.percent(50) ? 0s : plan.between(0s, 25s);
+  plan.inject(at, plan.percent(70) ? 0s : plan.between(5s, 60s), fault);
+}
+
+void add_sidecars(Plan& plan) {
+  const Hosts hosts = plan.percent(60) ? plan.all() : plan.one_or_some();
+  const auto proxy = plan.pick({VirtualProxy::accept_and_close, VirtualProxy::accept_and_ignore});
+  plan.add(0s, "sidecars at " + names_of(hosts), [=](Cluster& cluster) {
+    for (const std::size_t host : list_of(hosts)) cluster.stage.network.add_proxy(host, proxy);
+  });
 }
 
 void add_episode(Plan& plan, Duration at) {

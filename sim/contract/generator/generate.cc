@@ -10,16 +10,18 @@ using namespace std::chrono_literals;
 
 constexpr Duration formed = 3s;  // the first members have joined
 
-void choose_members(Plan& plan) {
+void choose_members(Plan& plan, Variant variant) {
   std::size_t count = 2 + plan.below(5);
   if (plan.percent(15)) count = 7 + plan.below(10);
   if (plan.below(200) == 0) count = 17 + plan.below(34);
-  const Setup common{.profile = plan.pick({NetworkType::local, NetworkType::lan, NetworkType::lan,
+  if (variant == Variant::migration) count = std::min<std::size_t>(count, 6);
+  Setup common{.profile = plan.pick({NetworkType::local, NetworkType::lan, NetworkType::lan,
                                            NetworkType::lan, NetworkType::wan}),
                      .serf = plan.percent(50),
                      .state = plan.percent(40),
                      .encrypted = plan.percent(25),
                      .compression = plan.percent(25)};  // it takes most of the time of a run
+  if (variant == Variant::tcp) common.transport = PacketTransport::tcp;
   plan.setups.assign(count, common);
   for (std::size_t host = 0; host < count; ++host) {
     plan.setups[host].host = host;
@@ -84,11 +86,15 @@ Hosts join_together(Plan& plan, Duration at) {
   return late;
 }
 
+Duration last_step(const Plan& plan) {
+  return std::ranges::max_element(plan.schedule.steps, {}, &Step::at)->at;
+}
+
 }  // namespace
 
-Schedule generate(std::uint64_t seed) {
+Schedule generate(std::uint64_t seed, Variant variant) {
   Plan plan{seed};
-  choose_members(plan);
+  choose_members(plan, variant);
   const Duration changes = plan.between(formed + 1s, 15s);
   const std::size_t formation = plan.below(10);
   Hosts late = 0;
@@ -111,6 +117,10 @@ Schedule generate(std::uint64_t seed) {
   if (seed % 10 == 1) add_forgotten_member(plan, plan.between(formed + 1s, 25s));
   if (seed % 20 == 13) add_borrowed_address(plan, plan.between(formed + 1s, 25s));
   if (seed % 20 == 9) add_interrupted_leave(plan, plan.between(formed + 1s, 25s));
+  if (variant == Variant::fallback) add_udp_firewall(plan);
+  if (variant != Variant::udp && plan.percent(25)) add_sidecars(plan);
+  // An episode restarts a member with its first transport, so it must not come after the change.
+  if (variant == Variant::migration) add_migration(plan, last_step(plan) + 1s);
   std::ranges::stable_sort(plan.schedule.steps, {}, &Step::at);
   return std::move(plan.schedule);
 }

@@ -59,6 +59,15 @@ Endpoint Network::apparent_source(const Endpoint& from) const {
   return from == loan_.borrower ? loan_.owner : from;
 }
 
+void Network::add_proxy(std::size_t host, VirtualProxy proxy) {
+  loop_.set_proxy(endpoint_of(host), proxy);
+  proxied_ |= only(host);
+}
+
+Endpoint Network::stream_source(std::size_t host, const Endpoint& from) const {
+  return has(proxied_, host) ? *Endpoint::from_ip("127.0.0.6", from.port) : from;
+}
+
 void Network::record(Type type, std::uint64_t id, const NetworkFault& fault) {
   const auto addresses = [&](Hosts hosts) {
     std::optional<std::vector<Text>> all;

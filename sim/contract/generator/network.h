@@ -57,6 +57,10 @@ class Network {
   [[nodiscard]] Endpoint destination_of(const Endpoint& to) const;
   [[nodiscard]] Endpoint apparent_source(const Endpoint& from) const;
 
+  // From now on, the connections that the host accepts come from a loopback address.
+  void add_proxy(std::size_t host, VirtualProxy proxy);
+  [[nodiscard]] Endpoint stream_source(std::size_t host, const Endpoint& from) const;
+
  private:
   void record(Type type, std::uint64_t id, const NetworkFault& fault);
   void apply_all();
@@ -73,6 +77,7 @@ class Network {
   std::map<std::uint64_t, NetworkFault> active_;
   std::uint64_t next_id_ = 1;  // the following one is for the way back
   Loan loan_;
+  Hosts proxied_ = 0;
 };
 
 }  // namespace gossipod::sim::contract

@@ -35,6 +35,8 @@ void Plan::start(Duration at, const Setup& setup) {
   const Setup usual;
   std::string text = setup.name + " starts";
   if (!setup.multicast) text += ", with memberlist's rules";
+  if (setup.transport == PacketTransport::tcp) text += ", sends over TCP";
+  if (setup.accepts_both) text += ", accepts UDP and TCP";
   if (setup.state) text += ", with state";
   if (setup.packet_bytes != usual.packet_bytes)
     text += ", packet_bytes " + std::to_string(setup.packet_bytes);

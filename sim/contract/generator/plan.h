@@ -73,5 +73,11 @@ void add_forgotten_member(Plan& plan, Duration at);
 void add_borrowed_address(Plan& plan, Duration at);
 // A sender is cut off after a member has heard its leave, while another lacks its messages.
 void add_interrupted_leave(Plan& plan, Duration at);
+// UDP is blocked for some or all members, mostly for the whole run.
+void add_udp_firewall(Plan& plan);
+// Some or all members are behind proxies from their start.
+void add_sidecars(Plan& plan);
+// From `at` on, rolling restarts change the transport to TCP and back.
+void add_migration(Plan& plan, Duration at);
 
 }  // namespace gossipod::sim::contract

@@ -18,6 +18,7 @@ class ProcessLoop final : public Loop {
     std::function<bool(const TxDatagram&)> fits;
     std::function<Endpoint(const Endpoint&)> destination;
     std::function<Endpoint(const Endpoint&)> source;
+    std::function<Endpoint(const Endpoint&)> stream_source;
   };
 
   ProcessLoop(VirtualLoop& shared, Duration wall_clock_ahead, Hooks hooks);
@@ -41,13 +42,12 @@ class ProcessLoop final : public Loop {
   [[nodiscard]] std::string_view body() const override { return shared_.body(); }
 
  private:
-  class WatchedSink;
   class FaultyLink;
 
   VirtualLoop& shared_;
   Duration ahead_;
   Hooks hooks_;
-  std::unique_ptr<WatchedSink> sink_;  // of the one node on this loop
+  FaultyLink* link_ = nullptr;  // of the one node on this loop
 };
 
 }  // namespace gossipod::sim::contract

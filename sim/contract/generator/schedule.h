@@ -1,6 +1,7 @@
 // Schedule: what happens in one run, as timed steps on a Cluster.
 #pragma once
 
+#include <array>
 #include <deque>
 #include <functional>
 #include <string>
@@ -45,7 +46,16 @@ struct Schedule {
   Duration quiet{};  // the least time for which the run continues after the last step
 };
 
-[[nodiscard]] Schedule generate(std::uint64_t seed);
+// How the packets of a schedule travel.
+enum class Variant : std::uint8_t {
+  udp,
+  fallback,   // UDP is configured, but blocked
+  tcp,
+  migration,  // from UDP to TCP and back
+};
+inline constexpr auto variant_names = std::to_array<Text>({"udp", "fallback", "tcp", "migration"});
+
+[[nodiscard]] Schedule generate(std::uint64_t seed, Variant variant = Variant::udp);
 [[nodiscard]] std::string describe(const Schedule& schedule);
 
 struct Run {
