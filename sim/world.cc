@@ -146,15 +146,15 @@ void World::start(std::size_t index) {
   const Duration ahead = options_.wall_clock ? options_.wall_clock(index) : Duration{0};
   if (options_.on_start) options_.on_start(index, config);
   swim::NodeContext context{.seed = dice,
-                                  .local = link.local(),
-                                  .sends_from_local = link.sends_from_local(),
-                                  .keeps_streams = link.keeps_streams(),
-                                  .pool = shared_->pool,
-                                  .delegate = nullptr,
-                                  .observer = observer,
-                                  .counters = &node->counters,
-                                  .wall_clock = now().time_since_epoch() + ahead,
-                                  .stream_ends = [&link](StreamId id) { return link.ends(id); }};
+                            .local = link.local(),
+                            .sends_from_local = link.sends_from_local(),
+                            .keeps_streams = link.keeps_streams(),
+                            .pool = shared_->pool,
+                            .delegate = nullptr,
+                            .observer = observer,
+                            .counters = &node->counters,
+                            .wall_clock = now().time_since_epoch() + ahead,
+                            .stream_ends = [&link](StreamId id) { return link.ends(id); }};
   if (runtime::FramedLink* const framed = node->framed) {
     context.use_connection = [framed](const Endpoint& to) { framed->use_connection(to); };
   }
@@ -232,6 +232,12 @@ bool World::broadcast(std::size_t member, std::string_view data) {
   const bool accepted = machine(member).try_broadcast(now(), as_bytes(data)).has_value();
   touch(member);
   return accepted;
+}
+
+void World::send(std::size_t member, std::size_t to, std::string_view data) {
+  outcomes_.emplace_back();
+  machine(member).send(now(), outcomes_.size(), {address_of(to), {}}, as_bytes(data));
+  touch(member);
 }
 
 Result<Stamp> World::update_state(std::size_t member, const StateBatch& batch) {

@@ -91,7 +91,8 @@ class World {
   void set_metadata(std::size_t member, std::string_view metadata);
   // Its address changes: for a member that is bound to all of them.
   void move(std::size_t member, const Endpoint& to);
-  bool broadcast(std::size_t member, std::string_view data);  // false if it is refused
+  bool broadcast(std::size_t member, std::string_view data);             // false if it is refused
+  void send(std::size_t member, std::size_t to, std::string_view data);  // as one packet
   Result<Stamp> update_state(std::size_t member, const StateBatch& batch);
   // Returns the operation, for outcome().
   swim::OperationId sync_state(std::size_t member);

@@ -250,6 +250,8 @@ class Generator {
 
 }  // namespace
 
-Schedule generate(std::uint64_t seed, PacketTransport transport) { return Generator{seed, transport}.generate(); }
+Schedule generate(std::uint64_t seed, PacketTransport transport) {
+  return Generator{seed, transport}.generate();
+}
 
 }  // namespace gossipod::sim::schedules

@@ -5,6 +5,7 @@
 
 namespace gossipod::sim::schedules {
 
-[[nodiscard]] Schedule generate(std::uint64_t seed, PacketTransport transport = PacketTransport::udp);
+[[nodiscard]] Schedule generate(std::uint64_t seed,
+                                PacketTransport transport = PacketTransport::udp);
 
 }  // namespace gossipod::sim::schedules

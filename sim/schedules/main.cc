@@ -58,7 +58,8 @@ std::vector<std::uint64_t> seeds_of(const Options& options) {
   };
   std::vector<std::uint64_t> seeds;
   for (std::uint64_t seed = options.first; seeds.size() < options.count; ++seed) {
-    if (options.family.empty() || std::ranges::any_of(generate(seed, options.transport()).faults, is_wanted)) {
+    if (options.family.empty() ||
+        std::ranges::any_of(generate(seed, options.transport()).faults, is_wanted)) {
       seeds.push_back(seed);
     }
   }

@@ -97,7 +97,8 @@ class Run {
     const Stats stats = world_.gauges(member);
     const VirtualKeptStreams kept = world_.loop().kept_streams(world_.address_of(member));
     if (stats.bonds == wanted && kept.opened == wanted &&
-        stats.streams_open == kept.opened + kept.accepted + kept.not_kept) {
+        stats.streams_open + stats.packet_connections ==
+            kept.opened + kept.accepted + kept.not_kept) {
       return {};
     }
     return World::name_of(member) + " should have " + std::to_string(wanted) + " bonds, reports " +

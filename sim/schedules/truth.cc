@@ -46,13 +46,28 @@ Epoch Truth::epoch_from(Duration begin) const {
     epoch.udp[member] = others & ~no_udp[member];
     epoch.tcp[member] = others & ~no_tcp[member] & ~epoch.refused[member];
   }
-  if (!schedule_.uses_tcp()) return epoch;
-  // A connection carries packets in both directions, whoever has opened it.
-  epoch.udp = epoch.tcp;
-  for (const std::size_t member : list_of(epoch.running)) {
-    for (const std::size_t other : list_of(epoch.tcp[member])) epoch.udp[other] |= only(member);
-  }
+  add_packet_connections(epoch);
   return epoch;
+}
+
+// A connection carries packets in both directions, unless a proxy hides who has opened it.
+void Truth::add_packet_connections(Epoch& epoch) const {
+  Members proxied = 0;
+  for (const Fault& fault : schedule_.faults) proxied |= fault.proxied;
+  if (const Fault* reuse = schedule_.find(Family::address_reuse)) {
+    if ((reuse->subjects & proxied) != 0) proxied |= only(schedule_.members);
+  }
+  const Members capable = schedule_.uses_tcp() ? epoch.running : schedule_.checked();
+  if (schedule_.uses_tcp()) epoch.udp.assign(epoch.udp.size(), 0);
+  for (const std::size_t from : list_of(capable)) {
+    for (const std::size_t to : list_of(epoch.tcp[from] & capable)) {
+      if (has(proxied, to) && !has(epoch.tcp[to], from)) continue;
+      epoch.dialed |= only(to);
+      if (!schedule_.uses_tcp()) continue;
+      epoch.udp[from] |= only(to);
+      epoch.udp[to] |= only(from);
+    }
+  }
 }
 
 const Epoch& Truth::at(Duration time) const {

@@ -18,9 +18,11 @@ struct Epoch {
   std::vector<Members> udp{};  // by packets, even if their transport is TCP
   std::vector<Members> tcp{};
   std::vector<Members> refused{};  // by member: where a firewall resets its connections
+  // Those to which another member can open a packet connection, which serves both directions.
+  Members dialed = 0;
 
   [[nodiscard]] bool is_cut_off(std::size_t member) const {
-    return has(running, member) && (udp[member] | tcp[member]) == 0;
+    return has(running, member) && (udp[member] | tcp[member]) == 0 && !has(dialed, member);
   }
   // Each running member can complete a round trip with each other one, without a relay.
   [[nodiscard]] bool is_fully_connected() const {
@@ -58,6 +60,7 @@ class Truth {
 
  private:
   [[nodiscard]] Epoch epoch_from(Duration begin) const;
+  void add_packet_connections(Epoch& epoch) const;
 
   Schedule schedule_;
   Bounds bounds_;

@@ -23,7 +23,7 @@ WorldOptions world_options(const Schedule& schedule, Rules rules) {
           .network = schedule.profile,
           .check_every = 64,
           .measures_silence = true,
-.lacks_framing = lacks_framing};
+          .lacks_framing = lacks_framing};
 }
 
 World& warm_up(World& world, const Truth& truth) {

@@ -24,7 +24,7 @@ if(GOSSIPOD_SIM)
   gossipod_test(scenario_delivery
     USES sim
     SOURCES catch_up_test.cc congestion_test.cc delivery_test.cc interrupted_leave_test.cc
-      orphaned_backlog_test.cc reordering_test.cc
+      orphaned_backlog_test.cc packet_connections_test.cc reordering_test.cc
     LABELS scenario TIMEOUT 900)
   gossipod_test(scenario_state
     USES sim

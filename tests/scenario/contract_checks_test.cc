@@ -80,7 +80,9 @@ std::vector<Case> delivery_cases() {
   const std::string message = at("a", 10, "send", send + "'broadcast'") + delivers("c", 10);
   const std::string sent = three_members() + message;
   const std::string delivered = sent + delivers("b", 10);
-  const std::string b_is_cut_off = fault("'to':['b'],'udp':true");
+  const std::string b_is_cut_off = fault("'to':['b'],'udp':true,'tcp':true");
+  const std::string b_has_no_udp = fault("'to':['b'],'udp':true");
+  const std::string no_direct_tcp = fault("'from':['a'],'to':['b'],'tcp':true");
   const std::string restarted = sent + at("b", 3, "stop") + starts("b2", 4);
   const std::string heard = sees("c", 11, "a", "left");
   const auto gives_up = [&](const std::string& until) {
@@ -88,6 +90,14 @@ std::vector<Case> delivery_cases() {
   };
   return {
       {Check::exactly_once, sent, delivers("b", 14.9), delivers("b", 15.1)},
+      {Check::exactly_once, sent + b_has_no_udp, delivers("b", 14.9), delivers("b", 15.1)},
+      {Check::short_outage, three_members(",'fallback':false") + message + b_has_no_udp + heals(39),
+       delivers("b", 43), delivers("b", 45)},
+      {Check::exactly_once, three_members(",'datagrams':false") + message + no_direct_tcp,
+       delivers("b", 14.9), delivers("b", 15.1)},
+      {Check::short_outage,
+       three_members(",'datagrams':false") + message + fault("'to':['b'],'tcp':true") + heals(39),
+       delivers("b", 43), delivers("b", 45)},
       {Check::never_twice, delivered, "", delivers("b", 11)},
       {Check::only_sent_messages, delivered, "", at("b", 11, "deliver", "'id':2")},
       {Check::no_silent_loss, sent + b_is_cut_off + heals(50), misses("b", 79), misses("b", 81)},

@@ -43,6 +43,7 @@ inline constexpr Seconds age_resolution = 1e-3;
 inline constexpr Seconds at_once = 0.1;
 inline constexpr Seconds rounding = 1e-6;
 inline constexpr std::size_t samples_for_median = 60;
+inline constexpr Seconds tcp_retransmission = 0.2;
 inline constexpr Seconds same_sample = 0.01;
 inline constexpr Seconds usual_latency = 0.001;     // without a fault that adds some
 inline constexpr double hops = 3;                   // at least: through a relay and a member

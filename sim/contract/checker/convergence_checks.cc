@@ -147,8 +147,9 @@ class Owner {
     const auto lasts = [&](const Spans& spans, Seconds length) {
       return spans.covers(write.t, write.t2 + length + reader.lag);
     };
+    const Spans direct = connection.direct & model_.configured_path(self_, reader);
     const auto is_good = [&](Seconds length) {
-      return lasts(connection.direct, length) && lasts(connection.good, length) &&
+      return lasts(direct, length) && lasts(connection.good, length) &&
              lasts(connection.mutual, length);
     };
     const Seconds second = bounds::change_with_small_mtu;
@@ -160,7 +161,8 @@ class Owner {
         &write == last_write(write.t2 + longest) && write.bytes <= bounds::small_map_bytes) {
       require(Check::tcp_is_blocked, reader, &write, {write.t, write.t2 + longest});
     }
-    if (lasts(path.lossy, second) && lasts(connection.direct, second) &&
+    const bool uses_udp = self_.settings.datagrams && reader.settings.datagrams;
+    if (uses_udp && lasts(path.lossy, second) && lasts(direct, second) &&
         lasts(connection.mutual, second) && lasts(path.tcp, second) &&
         !path.slow.touches(-forever, write.t2 + second) && reader.settings.polls &&
         is_sample(reader, write)) {

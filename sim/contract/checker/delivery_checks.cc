@@ -102,7 +102,7 @@ class Receiver {
         recipient_until = std::min(recipient_until, call->t);
       if (!standing || !call->ok() || !is_addressed(*call)) continue;
       const Message& message = model_.message(call->id);
-      check_at_leave(message);
+      check_at_leave(message, *standing);
       if (standing->is_recipient &&
           (check_in_time(message, *standing) || check_passed_on(message))) {
         continue;
@@ -376,7 +376,7 @@ class Receiver {
     });
   }
 
-  void check_at_leave(const Message& message) {
+  void check_at_leave(const Message& message, const Standing& standing) {
     const Process& sender = *message.sender;
     const auto leave = std::ranges::find_if(sender.leaves, &Record::ok);
     if (leave == sender.leaves.end()) return;
@@ -385,6 +385,10 @@ class Receiver {
     if (message.call->t2 >= left - sender.lag && message.call->t2 > (*leave)->t) return;
     const bool is_listed = sender.listing(self_.name).alive.covers(left - sender.lag, left);
     if (!is_listed && !is_lost_while_cut_off(sender, **leave)) return;
+    const bool may_connect = (sender.settings.fallback && self_.settings.fallback) ||
+                             model_.path(sender, self_).udp.touches((*leave)->t, left) ||
+                             connection_->any.touches((*leave)->t, left);
+    if (!standing.is_recipient && !may_connect) return;  // exception 12
     require_report(Check::leave_delivers, message, left, lacks_at_leave_);
   }
 

@@ -18,7 +18,13 @@ Seconds transit(const Model& model, const Process& process, const Message& messa
   const double hops = std::max(bounds::hops, static_cast<double>(earlier));
   const bool relayed =
       !model.configured_path(*message.sender, process).covers(sent - bounds::delivery, end);
+  // A receiver measures delays against the fastest frame of a connection, which may itself have
+  // been retransmitted.
+  const Process& sender = *message.sender;
+  const bool uses_tcp = relayed || !sender.settings.datagrams || !process.settings.datagrams;
+  const bool is_retransmitted = uses_tcp && model.path(sender, process).lossy.touches(sent, end);
   return hops * (model.highest_latency(sent, end) + bounds::age_resolution) +
+         (is_retransmitted ? bounds::tcp_retransmission : 0) +
          (relayed ? bounds::time_in_relay : 0);
 }
 

@@ -121,8 +121,8 @@ Connection Model::connect(const Process& a, const Process& b) const {
     if (!relay.settings.multicast || !overlap(relay, a)) continue;
     const Path& first = path(a, relay);
     const Path& second = path(relay, b);
-    const Spans relayed =
-        blocked & relay.active & configured_path(a, relay) & configured_path(relay, b) & mutual(a, relay) & mutual(relay, b);
+    const Spans relayed = blocked & relay.active & configured_path(a, relay) &
+                          configured_path(relay, b) & mutual(a, relay) & mutual(relay, b);
     if (relayed.empty()) continue;
     result.any = result.any | relayed;
     lossy = lossy | (relayed & (first.lossy | second.lossy));

@@ -74,6 +74,8 @@ Config config_of(const Setup& setup) {
                        .with_accept_transports(setup.accepts_both ? "udp, tcp" : "")
                        .build();
   if (setup.advertised_host) config.advertise = Network::endpoint_of(*setup.advertised_host);
+  // It then declines packet connections but keeps its TCP pings, like an older release.
+  config.skip_inbound_label_check = !setup.fallback;
   if (setup.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
   return config;
 }
@@ -98,7 +100,7 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
           [this](const TxDatagram& datagram) { return stage_.network.fits(setup_.host, datagram); },
       .destination = std::bind_front(&Network::destination_of, &stage.network),
       .source = std::bind_front(&Network::apparent_source, &stage.network),
-.stream_source = std::bind_front(&Network::stream_source, &stage.network, setup.host)};
+      .stream_source = std::bind_front(&Network::stream_source, &stage.network, setup.host)};
   loop_ = std::make_shared<ProcessLoop>(stage.network.loop(), std::chrono::years{50} + setup.clock,
                                         std::move(hooks));
   const Config config = config_of(setup);
@@ -114,6 +116,7 @@ Application::Application(Stage& stage, const Setup& setup, const std::string& id
       .state = setup.state,
       .polls = true,
       .datagrams = setup.transport == PacketTransport::udp,
+      .fallback = setup.fallback,
       .queue_bytes = setup.queue_bytes,
       .bandwidth = setup.bandwidth,
       .interval = seconds_of(config.probing_interval),

@@ -29,6 +29,7 @@ struct Setup {
   std::uint32_t bandwidth = 16 << 20;
   Duration clock{};
   PacketTransport transport = PacketTransport::udp;
+  bool fallback = true;
   bool accepts_both = false;  // UDP and TCP
 };
 

@@ -16,12 +16,13 @@ void choose_members(Plan& plan, Variant variant) {
   if (plan.below(200) == 0) count = 17 + plan.below(34);
   if (variant == Variant::migration) count = std::min<std::size_t>(count, 6);
   Setup common{.profile = plan.pick({NetworkType::local, NetworkType::lan, NetworkType::lan,
-                                           NetworkType::lan, NetworkType::wan}),
-                     .serf = plan.percent(50),
-                     .state = plan.percent(40),
-                     .encrypted = plan.percent(25),
-                     .compression = plan.percent(25)};  // it takes most of the time of a run
+                                     NetworkType::lan, NetworkType::wan}),
+               .serf = plan.percent(50),
+               .state = plan.percent(40),
+               .encrypted = plan.percent(25),
+               .compression = plan.percent(25)};  // it takes most of the time of a run
   if (variant == Variant::tcp) common.transport = PacketTransport::tcp;
+  common.fallback = variant != Variant::no_fallback;
   plan.setups.assign(count, common);
   for (std::size_t host = 0; host < count; ++host) {
     plan.setups[host].host = host;
@@ -118,7 +119,7 @@ Schedule generate(std::uint64_t seed, Variant variant) {
   if (seed % 20 == 13) add_borrowed_address(plan, plan.between(formed + 1s, 25s));
   if (seed % 20 == 9) add_interrupted_leave(plan, plan.between(formed + 1s, 25s));
   if (variant == Variant::fallback) add_udp_firewall(plan);
-  if (variant != Variant::udp && plan.percent(25)) add_sidecars(plan);
+  if (variant >= Variant::fallback && plan.percent(25)) add_sidecars(plan);
   // An episode restarts a member with its first transport, so it must not come after the change.
   if (variant == Variant::migration) add_migration(plan, last_step(plan) + 1s);
   std::ranges::stable_sort(plan.schedule.steps, {}, &Step::at);

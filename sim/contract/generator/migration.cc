@@ -13,11 +13,11 @@ struct Rollout {
   bool accepts_both;
 };
 constexpr auto rollouts = std::to_array<Rollout>({{PacketTransport::udp, true},
-                                              {PacketTransport::tcp, true},
-                                              {PacketTransport::tcp, false},
-                                              {PacketTransport::tcp, true},
-                                              {PacketTransport::udp, true},
-                                              {PacketTransport::udp, false}});
+                                                  {PacketTransport::tcp, true},
+                                                  {PacketTransport::tcp, false},
+                                                  {PacketTransport::tcp, true},
+                                                  {PacketTransport::udp, true},
+                                                  {PacketTransport::udp, false}});
 
 }  // namespace
 

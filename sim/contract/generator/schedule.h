@@ -49,11 +49,13 @@ struct Schedule {
 // How the packets of a schedule travel.
 enum class Variant : std::uint8_t {
   udp,
-  fallback,   // UDP is configured, but blocked
+  no_fallback,  // UDP among members that accept no packet connections
+  fallback,     // UDP is configured, but blocked
   tcp,
   migration,  // from UDP to TCP and back
 };
-inline constexpr auto variant_names = std::to_array<Text>({"udp", "fallback", "tcp", "migration"});
+inline constexpr auto variant_names =
+    std::to_array<Text>({"udp", "no_fallback", "fallback", "tcp", "migration"});
 
 [[nodiscard]] Schedule generate(std::uint64_t seed, Variant variant = Variant::udp);
 [[nodiscard]] std::string describe(const Schedule& schedule);

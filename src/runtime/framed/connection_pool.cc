@@ -20,6 +20,8 @@ constexpr Duration redial_after_failure = std::chrono::milliseconds{100};
 constexpr Duration redial_unconnected = std::chrono::seconds{1};
 // The peer may be paused, and its queue of connections must not fill up meanwhile.
 constexpr Duration redial_unanswered = std::chrono::seconds{3};
+constexpr Duration redial_when_heard = std::chrono::milliseconds{200};
+constexpr Duration sweep_gap = std::chrono::milliseconds{50};
 constexpr Duration simultaneous_dials = std::chrono::seconds{3};
 constexpr Duration retirement = std::chrono::seconds{2};
 constexpr Duration idle_for_eviction = std::chrono::seconds{1};
@@ -79,18 +81,27 @@ bool ConnectionPool::send(TimePoint now, const TxDatagram& packet) {
   // One packet is enough to make the peer use a fallback connection too.
   if (prefers_udp() && (route.dials.empty() || !route.waiting.empty())) return false;
   if (!prefers_udp()) dial(now, member, route);
-  if (route.dials.empty()) {
-    reporter_.count(Counter::packets_not_sent);
-  } else {
-    wait(now, route, packet.bytes);
-  }
+  wait(now, route, packet.bytes);
+  if (route.dials.empty()) sweep_at_ = std::min(sweep_at_, route.dial_from);
   return true;
 }
 
 void ConnectionPool::use_connection(TimePoint now, const Endpoint& member) {
   Route& route = route_to(now, member);
   const PacketConnection* const active = route.active;
+  on_heard(now, member);
   if (active == nullptr || active->is_unanswered()) dial(now, member, route);
+}
+
+// A proxy may have accepted the earlier attempts while no process was running behind it.
+void ConnectionPool::on_heard(TimePoint now, const Endpoint& member) {
+  const auto found = routes_.find(member);
+  if (found == routes_.end()) return;
+  Route& route = found->second;
+  if (route.dials.empty() || now < route.heard_at + redial_unanswered) return;
+  route.heard_at = now;
+  route.redial_at = std::min(route.redial_at, route.dials.back()->began + redial_when_heard);
+  sweep_at_ = std::min(sweep_at_, route.redial_at);
 }
 
 ConnectionPool::Route& ConnectionPool::route_to(TimePoint now, const Endpoint& member) {
@@ -102,7 +113,13 @@ ConnectionPool::Route& ConnectionPool::route_to(TimePoint now, const Endpoint& m
 void ConnectionPool::wait(TimePoint now, Route& route, Bytes packet) {
   route.waiting.push_back({now, {packet.begin(), packet.end()}});
   route.waiting_bytes += sizeof(Waiting) + packet.size();
-  while (route.waiting_bytes > limits::packets_waiting_bytes_max) {
+  trim(now, route);
+}
+
+void ConnectionPool::trim(TimePoint now, Route& route) {
+  while (!route.waiting.empty() &&
+         (route.waiting_bytes > limits::packets_waiting_bytes_max ||
+          now - route.waiting.front().since > settings_.packet_lifetime)) {
     route.waiting_bytes -= sizeof(Waiting) + route.waiting.front().packet.size();
     route.waiting.pop_front();
     reporter_.count(Counter::packets_not_sent);
@@ -167,10 +184,15 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
   if (!route.dials.empty()) {
     PacketConnection& newest = *route.dials.back();
     const bool is_connected = newest.state != ConnectionState::connecting;
-    if (now - newest.began < (is_connected ? redial_unanswered : redial_unconnected)) return;
+    const Duration patience = is_connected ? redial_unanswered : redial_unconnected;
+    if (now < std::min(route.redial_at, newest.began + patience)) return;
     if (route.dials.size() > 1) reset(now, newest);
   }
-  if (!make_room(now)) return;
+  route.redial_at = never;
+  if (!make_room(now)) {
+    route.dial_from = now + redial_after_failure;
+    return;
+  }
   StreamId stream;
   do {
     stream = StreamId{StreamId::link_bit | next_id_++ % StreamId::link_bit};
@@ -218,7 +240,9 @@ bool ConnectionPool::on_frame(TimePoint now, TimePoint clock, PacketConnection& 
   const bool had_output = connection.unflushed() > 0;
   if (!connection.on_frame(clock, self(), frame)) return false;
   if (!had_output && connection.unflushed() > 0) unflushed_.push_back(connection.id);
-  if (connection.route && !routes_.at(*connection.route).dials.empty()) activate(now, connection);
+  if (!connection.route) return true;
+  const Route& route = routes_.at(*connection.route);
+  if (!route.dials.empty() || !route.waiting.empty()) activate(now, connection);
   return true;
 }
 
@@ -254,7 +278,9 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
     link_.keep_alive(connection.id);
     connection.expires_at = never;
   }
+  trim(now, route);
   route.waiting_bytes = 0;
+  route.heard_at = TimePoint::min();
   const std::list<Waiting> waiting = std::exchange(route.waiting, {});
   PacketConnection* const previous = std::exchange(route.active, &connection);
   for (PacketConnection* const other : std::exchange(route.dials, {})) {
@@ -266,13 +292,7 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
     if (previous != nullptr) retire(now, *previous);
     if (connection.token != 0) connection.trial_at = now + trial_gap;
   }
-  for (const Waiting& one : waiting) {
-    if (now - one.since > settings_.packet_lifetime) {
-      reporter_.count(Counter::packets_not_sent);
-    } else {
-      write(now, connection, one.packet, one.since);
-    }
-  }
+  for (const Waiting& one : waiting) write(now, connection, one.packet, one.since);
 }
 
 // --- The return to UDP
@@ -346,7 +366,7 @@ void ConnectionPool::leave_route(TimePoint now, PacketConnection& connection) {
     reporter_.count(Counter::packets_not_sent, std::exchange(route.waiting, {}).size());
     route.waiting_bytes = 0;
   }
-  if (route.active != nullptr || !route.dials.empty()) return;
+  if (!route.dials.empty()) return;
   if (!connection.has_answered()) route.dial_from = now + redial_after_failure;
   sweep_at_ = std::min(sweep_at_, now + settings_.connect_timeout);
 }
@@ -358,20 +378,27 @@ void ConnectionPool::expire_at(PacketConnection& connection, TimePoint time) {
 
 void ConnectionPool::on_deadline(TimePoint now) {
   if (now < sweep_at_) return;
-  TimePoint next = never;
   for (auto entry = connections_.begin(); entry != connections_.end();) {
     PacketConnection& connection = (entry++)->second;
-    if (connection.expires_at <= now) {
-      close(now, connection);
-    } else {
-      next = std::min(next, connection.expires_at);
-    }
+    if (connection.expires_at <= now) close(now, connection);
   }
-  std::erase_if(routes_, [](const auto& entry) {
-    return entry.second.active == nullptr && entry.second.dials.empty();
-  });
+  TimePoint next = never;
+  for (auto entry = routes_.begin(); entry != routes_.end();) {
+    auto& [member, route] = *entry;
+    trim(now, route);
+    if (route.dials.empty()) route.redial_at = never;
+    if (route.dials.empty() ? !route.waiting.empty() : route.redial_at <= now) {
+      dial(now, member, route);
+    }
+    next = std::min(next, route.redial_at);
+    const bool is_postponed = route.dials.empty() && !route.waiting.empty();
+    if (is_postponed) next = std::min(next, route.dial_from);
+    const bool is_used = is_postponed || route.active != nullptr || !route.dials.empty();
+    entry = is_used ? std::next(entry) : routes_.erase(entry);
+  }
+  for (const auto& [id, connection] : connections_) next = std::min(next, connection.expires_at);
   // Each sweep visits all connections, so those that expire at about the same time share one.
-  sweep_at_ = std::max(next, now + redial_after_failure);
+  sweep_at_ = std::max(next, now + sweep_gap);
 }
 
 }  // namespace gossipod::runtime

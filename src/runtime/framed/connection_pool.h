@@ -42,6 +42,8 @@ class ConnectionPool {
   [[nodiscard]] bool send(TimePoint now, const TxDatagram& packet);
   // Datagrams, or the present connection, do not seem to reach that member.
   void use_connection(TimePoint now, const Endpoint& member);
+  // A packet of that member has arrived on another way than the connection of its route.
+  void on_heard(TimePoint now, const Endpoint& member);
   void flush();
 
   // --- Connections. A pointer stays valid until that connection is removed.
@@ -75,9 +77,11 @@ class ConnectionPool {
   struct Route {
     PacketConnection* active = nullptr;
     std::vector<PacketConnection*> dials;  // the oldest first
-    std::list<Waiting> waiting;            // for one of those
+    std::list<Waiting> waiting;            // for one of those, or for dial_from
     std::size_t waiting_bytes = 0;
     TimePoint dial_from = TimePoint::min();
+    TimePoint heard_at = TimePoint::min();  // while the dials were unanswered
+    TimePoint redial_at = never;            // for that reason
   };
 
   [[nodiscard]] bool prefers_udp() const { return settings_.transport == PacketTransport::udp; }
@@ -86,6 +90,8 @@ class ConnectionPool {
   [[nodiscard]] bool make_room(TimePoint now);
   void dial(TimePoint now, const Endpoint& member, Route& route);
   void wait(TimePoint now, Route& route, Bytes packet);
+  // Drops the waiting packets that are too old or too many.
+  void trim(TimePoint now, Route& route);
   void write(TimePoint now, PacketConnection& connection, Bytes packet, TimePoint sent_at);
   void flush_later(PacketConnection& connection);
   void activate(TimePoint now, PacketConnection& connection);

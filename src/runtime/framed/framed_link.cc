@@ -58,6 +58,9 @@ void FramedLink::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept
   for (const RxDatagram& datagram : batch) {
     const auto trial = pool_ ? UdpTrial::decode(datagram.bytes) : std::nullopt;
     if (!trial) {
+      if (pool_ && settings_.transport != PacketTransport::udp) {
+        pool_->on_heard(now, datagram.arrival.from);
+      }
       batch[packets++] = datagram;
     } else if (sources_.allow(datagram.arrival.from)) {
       pool_->on_trial(now, *trial);
@@ -106,10 +109,9 @@ void FramedLink::deliver(TimePoint now, TimePoint clock, PacketConnection& conne
   const Counters& counters = *context_.counters;
   const std::uint64_t accepted_before = counters[Counter::messages_received];
   sink().on_packets(now, {&datagram, 1});
-  if (connection.id.incoming() && connection.proven != connection.sender() &&
-      counters[Counter::messages_received] > accepted_before) {
-    pool_->on_proof(now, connection);
-  }
+  if (!connection.id.incoming() || counters[Counter::messages_received] == accepted_before) return;
+  if (connection.proven != connection.sender()) pool_->on_proof(now, connection);
+  if (!connection.route) pool_->on_heard(now, connection.sender());
 }
 
 void FramedLink::log_drop(TimePoint now, const Endpoint& from, FrameStatus status) {

@@ -8,6 +8,10 @@ namespace {
 
 constexpr std::ptrdiff_t open_questions_max = 64;
 constexpr Duration question_gap = std::chrono::seconds{1};  // for one member
+// At 30 % loss, all of these pings or their acks are lost in 1 of 800 tests.
+constexpr int test_pings = 10;
+constexpr Duration test_time_min = std::chrono::milliseconds{250};
+constexpr std::uint64_t is_test = 1;  // ProbePlan::owner_data
 
 }  // namespace
 
@@ -24,11 +28,13 @@ void StreamFallback::on_doubt(TimePoint now, const Context::PathDoubt& doubt) {
 void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
   constexpr std::uint8_t first_protocol_with_stream_pings = 3;
   if (who->versions().protocol_max < first_protocol_with_stream_pings) return;
-  std::erase_if(questions_,
-                [&](const Question& one) { return !one.is_open && one.repeat_from <= now; });
+  std::erase_if(questions_, [&](const Question& one) {
+    return !one.is_open && one.asked_at + question_gap <= now;
+  });
   if (std::ranges::find(questions_, who->endpoint(), &Question::to) != questions_.end()) return;
+  if (std::ranges::count(tested_, who->endpoint()) > 0) return;
   if (std::ranges::count(questions_, true, &Question::is_open) >= open_questions_max) return;
-  questions_.push_back({who->endpoint(), now + question_gap});
+  questions_.push_back({who->endpoint(), now});
   // TCP repeats a lost request to connect after 1 s, but then too rarely.
   const Duration timeout = std::max(2 * question_gap, 4 * context_.config.ack_timeout);
   exchanges_.open(
@@ -47,12 +53,36 @@ void StreamFallback::on_reply(TimePoint now, const Exchange& exchange,
   exchanges_.finish(exchange.stream);
   on_closed(now, exchange, nullptr);
   const wire::Ack* const ack = exchanges_.read_ack(now, exchange, reply);
-  if (ack != nullptr && ack->framing != 0) connect(now, exchange.peer);
+  const auto question = std::ranges::find(questions_, exchange.to, &Question::to);
+  if (ack == nullptr || ack->framing == 0 || question == questions_.end()) return;
+  test_udp(now, exchange.peer, now - question->asked_at);
 }
 
 void StreamFallback::on_closed(TimePoint /*now*/, const Exchange& exchange, const Error* /*why*/) {
   const auto question = std::ranges::find(questions_, exchange.to, &Question::to);
   if (question != questions_.end()) question->is_open = false;
+}
+
+void StreamFallback::test_udp(TimePoint now, const IdentityRef& who, Duration round_trip) {
+  if (std::ranges::count(tested_, who->endpoint()) > 0) return;
+  tested_.push_back(who->endpoint());
+  const Duration timeout = std::max(test_time_min, round_trip);
+  probes_.start(now, *this, who,
+                {.timeout = timeout,
+                 .repeat_after = timeout / test_pings,
+                 .repeat_max = timeout / test_pings,
+                 .owner_data = is_test});
+}
+
+void StreamFallback::on_ack(TimePoint /*now*/, const Probe& probe, TimePoint /*arrived*/,
+                            Bytes /*payload*/) {
+  if (probe.plan.owner_data == is_test) std::erase(tested_, probe.target->endpoint());
+}
+
+void StreamFallback::on_timeout(TimePoint now, const Probe& probe) {
+  if (probe.plan.owner_data != is_test) return ask(now, probe.target);
+  std::erase(tested_, probe.target->endpoint());
+  connect(now, probe.target);
 }
 
 // The member uses the connection too, once a valid packet has arrived on it.
@@ -68,7 +98,7 @@ bool StreamFallback::on_request(TimePoint now, const Endpoint& from, const wire:
   const auto member = table_.find(ping.source_node);
   if (member && *member != context_.self && context_.falls_back() &&
       table_[*member].identity->endpoint().ip != from.ip) {
-    connect(now, table_[*member].identity);
+    test_udp(now, table_[*member].identity, {});
   }
   return true;
 }

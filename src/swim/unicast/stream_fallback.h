@@ -1,7 +1,8 @@
 // StreamFallback: moves a member's packets to a TCP connection if datagrams do not reach it.
 //
 // It first asks with a TCP ping whether the member accepts such connections, because memberlist and
-// older releases would log an error for one. The link returns to UDP by itself.
+// older releases would log an error for one. Then it sends a series of pings, because a path that
+// only loses some packets is better used with UDP. The link returns to UDP by itself.
 //
 // Threads: not thread-safe. Allocates only while a member is in doubt.
 #pragma once
@@ -29,19 +30,22 @@ class StreamFallback final : private StreamFallbackParts, private StreamOwner, p
  private:
   struct Question {
     Endpoint to;
-    TimePoint repeat_from;
+    TimePoint asked_at;
     bool is_open = true;
   };
 
-  void on_timeout(TimePoint now, const Probe& probe) override { ask(now, probe.target); }
+  void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
+  void on_timeout(TimePoint now, const Probe& probe) override;
   void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
 
   void ask(TimePoint now, const IdentityRef& who);
+  void test_udp(TimePoint now, const IdentityRef& who, Duration round_trip);
   void connect(TimePoint now, const IdentityRef& who);
 
   std::vector<Question> questions_;  // open or recent
+  std::vector<Endpoint> tested_;     // by test_udp(), at this moment
 };
 
 }  // namespace gossipod::swim

@@ -1,6 +1,6 @@
 """Checks histories of real processes against the contract. See ../README.md.
 
-Without --only, --seeds or --minutes it runs all scripted scenarios and the seeds 1 to 8.
+Without --only, --seeds or --minutes it runs all scripted scenarios and the seeds 1 to 11.
 """
 
 import argparse
@@ -22,7 +22,18 @@ from support.story import executable
 from testbed import Testbed
 
 BUILD = ROOT / "build/dev"
+# By default, these seeds run on another network than plain UDP.
+OTHER_NETWORKS = {9: "tcp", 10: "tls", 11: "udp_blocked"}
+RANDOM_SEEDS = range(10**6, 10**9)  # half of them use plain UDP
 PLACES = 250  # a place is the third byte of a cluster's addresses
+
+
+def network_of(options, seed):
+    if options.network:
+        return options.network
+    if seed < RANDOM_SEEDS.start:
+        return OTHER_NETWORKS.get(seed, "udp")
+    return random.Random(-seed - 1).choices(generated.NETWORKS, [3, 1, 1, 1])[0]
 
 
 def run_cluster(options, job, place):
@@ -30,9 +41,10 @@ def run_cluster(options, job, place):
     if job in SCENARIOS:
         (act, hosts, obligations), seed, name = SCENARIOS[job], 0, job
     else:
-        plan = generated.Plan(job, options.other_build is not None)
+        network = network_of(options, job)
+        plan = generated.Plan(job, options.other_build is not None, network)
         act, hosts, obligations = plan.run, plan.hosts, generated.OBLIGATIONS
-        seed, name = job, f"seed_{job}"
+        seed, name = job, f"seed_{job}_{network}"
     path = options.histories / f"{name}.jsonl"
     start = now()
     with contextlib.closing(Testbed(options, seed, place, hosts)) as bed:
@@ -54,7 +66,7 @@ def run_cluster(options, job, place):
                 path.unlink()
             return True, f"ok     {report}"
         bed.save_logs(path.with_suffix(".log"))
-        again = f"--only {job}" if job in SCENARIOS else f"--seeds {job}"
+        again = f"--only {job}" if job in SCENARIOS else f"--seeds {job} --network {network}"
         return False, f"FAILED {report}\n{problem}\nHistory: {path}\nRepeat with: {again}\n"
 
 
@@ -62,8 +74,8 @@ def jobs_of(options):
     if options.minutes:
         end = now() + 60 * options.minutes
         return itertools.takewhile(lambda _: now() < end,
-                                   itertools.count(random.randrange(10**6, 10**9)))
-    return iter(options.seeds + options.only or [*range(1, 9), *SCENARIOS])
+                                   itertools.count(random.choice(RANDOM_SEEDS)))
+    return iter(options.seeds + options.only or [*range(1, 12), *SCENARIOS])
 
 
 def run_all(options):
@@ -97,8 +109,9 @@ def main():
     parser.add_argument("--keep", action="store_true", help="also keep the histories that pass")
     parser.add_argument("--only", nargs="+", default=[], choices=SCENARIOS, metavar="SCENARIO")
     parser.add_argument("--seeds", nargs="+", default=[], type=int)
+    parser.add_argument("--network", choices=generated.NETWORKS, help="for all seeds")
     parser.add_argument("--minutes", type=float, help="start new seeds for this long")
-    parser.add_argument("--parallel", type=int, default=14, choices=range(1, PLACES),
+    parser.add_argument("--parallel", type=int, default=19, choices=range(1, PLACES),
                         metavar="CLUSTERS")
     options = parser.parse_args()
     for folder in filter(None, (options.build, options.other_build)):

@@ -1,7 +1,7 @@
 """A cluster, its workload and its faults, all chosen by a seed.
 
 The whole plan is drawn before anything runs, so it does not depend on timing. The seed modulo 4
-selects the kinds of member.
+selects the kinds of member. The network is one of NETWORKS.
 """
 
 import random
@@ -13,10 +13,12 @@ DURATION = 50  # seconds in which steps begin
 OBLIGATIONS = 300  # the least number that a run must verify
 KINDS = ((["plain"], None), (["plain"], "memberlist"),
          (["serf", "agent"], None), (["serf", "agent"], "serf_agent"))
+NETWORKS = ("udp", "udp_blocked", "tcp", "tls")
 
 
 class Plan:
-    def __init__(self, seed, has_other_build):
+    def __init__(self, seed, has_other_build, network="udp"):
+        self._network = network
         self.random = random.Random(seed)
         self.hosts = self.random.randint(4, 8)
         self._steps = []
@@ -34,6 +36,10 @@ class Plan:
 
     def run(self, bed):
         self._bed = bed
+        if self._network == "udp_blocked":
+            bed.fault(udp=True)
+        else:
+            bed.use(self._network)
         for group in self._groups:
             bed.form([bed.start(host, **self._members[host]) for host in group])
         start = now()
@@ -71,6 +77,8 @@ class Plan:
     def _choose_members(self, seed, has_other_build):
         chance = self.random.random
         ours, foreign = KINDS[seed % len(KINDS)]
+        if self._network in ("tcp", "tls"):
+            foreign, has_other_build = None, False  # they have only UDP
         self._serf = "serf" in ours
         self._members = []
         for host in range(self.hosts):

@@ -3,7 +3,8 @@
 //
 //   contract_member NAME IP:PORT OPTIONS
 //
-// OPTIONS is a JSON object with serf, state, polls, queue_bytes and packet_bytes, all optional.
+// OPTIONS is a JSON object with serf, state, polls, queue_bytes, packet_bytes and options, all
+// optional. The last has the transport options by name, which that release ignores.
 // The main thread runs the JSON commands on stdin, and prints `done` after each. Another one reads
 // events. Records are written unbuffered, so that a kill loses none.
 #include <gossipod/gossipod.h>
@@ -374,6 +375,20 @@ int run(Result<Node> node, bool slow) {
   return 0;
 }
 
+template <class Builder>
+void set_transport(Builder& builder, const Json& options) {
+  if constexpr (requires { builder.with_accept_transports(""); }) {
+    using Transport = decltype(builder.build()->packet_transport);
+    const std::string transport = options.value("packet_transport", "udp");
+    if (transport == "tcp") builder.with_packet_transport(Transport::tcp);
+    if (transport == "tls") builder.with_packet_transport(Transport::tls);
+    builder.with_accept_transports(options.value("accept_transports", ""))
+        .with_tls_ca_file(options.value("tls_ca_file", ""))
+        .with_tls_cert_file(options.value("tls_cert_file", ""))
+        .with_tls_key_file(options.value("tls_key_file", ""));
+  }
+}
+
 int run(const std::vector<std::string>& arguments) {
   const Json options = Json::parse(arguments.at(2));
   gossipod::ConfigBuilder builder;
@@ -382,6 +397,7 @@ int run(const std::vector<std::string>& arguments) {
       .with_state(options.value("state", false));
   if (options.contains("queue_bytes")) builder.with_event_queue_bytes(options.at("queue_bytes"));
   if (options.contains("packet_bytes")) builder.with_packet_bytes(options.at("packet_bytes"));
+  set_transport(builder, options.value("options", Json::object()));
   const auto config = builder.build();
   if (!config) return gossipod::report(config.error());
 

@@ -38,7 +38,7 @@ def map_digest(entries):
 
 
 class Member:
-    """One process. `settings` are fields of its `start` record, and `packet_bytes`."""
+    """One process. `settings` are fields of its `start` record, `packet_bytes` and `options`."""
 
     timed_by_harness = True  # the harness's threads take the times of its records
 
@@ -51,6 +51,7 @@ class Member:
         self.namespace = network.namespace(host)
         self.settings = settings
         self.listed = set()  # the live members, according to its events
+        self.deaths = []  # (time, name) of those events
         self.delivered = 0
         self.isolated = False
         self.joined = False
@@ -63,7 +64,8 @@ class Member:
         self._last_call = self._queue.submit(lambda: None)
         started = now()
         self._start([*network.inside(host), program])
-        fields = {key: value for key, value in settings.items() if key != "packet_bytes"}
+        fields = {key: value for key, value in settings.items()
+                  if key not in ("packet_bytes", "options")}
         self.record({"type": "start", "t": started, "t2": now(), "name": self.name,
                      "addr": self.address, **fields})
         if self.timed_by_harness:
@@ -72,6 +74,8 @@ class Member:
     def record(self, entry):
         if entry["type"] == "member":
             (self.listed.add if entry["status"] == "alive" else self.listed.discard)(entry["name"])
+            if entry["status"] == "dead":
+                self.deaths.append((entry.get("t", now()), entry["name"]))
         elif entry["type"] == "deliver":
             self.delivered += 1
         elif entry["type"] in ("isolated", "reconnected"):
@@ -333,7 +337,9 @@ class Agent(SerfAgent):
 
     def _start(self, argv):
         state = self.settings.get("state")
-        super()._start(argv, "-http-addr", "7374", *(["-state"] if state else []))
+        options = [f"-{name.replace('_', '-')}={value}"
+                   for name, value in self.settings.get("options", {}).items()]
+        super()._start(argv, "-http-addr", "7374", *(["-state"] if state else []), *options)
         self._map = {}
         with self.process.closed_on_failure():
             self._follow(self._read_events, self._open_event_stream())

@@ -2,6 +2,8 @@
 
 from time import sleep
 
+from history import now
+
 SCENARIOS = {}
 
 
@@ -115,7 +117,7 @@ def udp_outage_of_29_s(bed):
 @scenario(hosts=14, obligations=11000)
 def one_gateway(bed):
     sender, *_ = cluster(bed, range(14))
-    bed.separate([13], range(12), udp=True)
+    bed.separate([13], range(12), udp=True, tcp=True)
     sender.send(300, gap=0.1)
 
 
@@ -131,7 +133,7 @@ def relay_with_smaller_packets(bed):
     sender, *_ = bed.form([bed.start(0, "plain"), bed.start(1, "plain", packet_bytes=600),
                            bed.start(2, "plain")])
     warm_up(bed, sender)
-    bed.separate([0], [2], udp=True)
+    bed.separate([0], [2], udp=True, tcp=True)
     sender.send(1000)
 
 
@@ -168,3 +170,35 @@ def leave_while_cut_off(bed):
     bed.wait_until(lambda: late.isolated and not late.listed - {late.name}, "isolation")
     sleep(1)
     late.leave()
+
+
+@scenario(hosts=4, obligations=1500)
+def no_udp_at_all(bed):
+    bed.fault(udp=True)
+    leaver, crasher, *others = cluster(bed, range(4))
+    for member in (crasher, *others):
+        member.send(50, gap=0.1)
+    bed.wait_for_calls()
+    crasher.kill()
+    leaver.send(200)
+    leaver.leave(10)
+
+
+@scenario(hosts=3, obligations=1000)
+def migration_to_tls_and_back(bed):
+    bed.form([bed.start(host, kind, state=True)
+              for host, kind in enumerate(["agent", "serf", "serf"])])
+    for transports in (["udp", "tls"], ["tls", "udp"], ["tls"],
+                       ["tls", "udp"], ["udp", "tls"], ["udp"]):
+        bed.use(*transports)
+        for host in range(3):
+            start = now()
+            for member in bed.running():
+                member.send(20, gap=0.1)
+            sleep(0.5)
+            restarted = bed.restart(host)
+            restarted.join(bed.address((host + 1) % 3))
+            restarted.write({"serial": 12})
+            bed.wait_for_reunion()
+            false = [death for death in bed.deaths_since(start) if death[1] != restarted.name]
+            assert not false, f"false deaths with the transports {transports}: {false}"

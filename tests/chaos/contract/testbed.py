@@ -2,12 +2,14 @@
 
 import collections
 import contextlib
+import tempfile
 import time
 from concurrent.futures import ThreadPoolExecutor
 
 from history import LAG, History, check, now
 from members import PORT, Agent, LibraryMember, MemberlistMember, SerfAgent
 from stalls import StallMonitor
+from support.certificates import Authority
 from support.harness import Missing, until
 from support.routed_network import RoutedNetwork
 
@@ -21,6 +23,8 @@ class Testbed:
         self.options = options
         self.history = History(seed)
         self.members = {}  # the latest process of each host
+        self.transport, self.accepts = "udp", ()
+        self._tls_files = {}
         self._all = []
         self._kinds = {}
         self._runs = collections.Counter()
@@ -40,6 +44,25 @@ class Testbed:
     def address(self, host):
         return f"{self.network.address(host)}:{PORT}"
 
+    def use(self, transport, *accepts):
+        """Chooses the transports of the members that start or restart from now on."""
+        self.transport, self.accepts = transport, accepts
+        if "tls" in (transport, *accepts) and not self._tls_files:
+            authority = Authority(self._cleanup.enter_context(tempfile.TemporaryDirectory()))
+            issued = authority.issue("member", ["DNS:cluster.example"])
+            self._tls_files = {"tls_ca_file": str(authority.cert),
+                               "tls_cert_file": str(issued.cert), "tls_key_file": str(issued.key)}
+
+    def _transport_settings(self):
+        if self.transport == "udp" and not self.accepts:
+            return {}
+        options = {"packet_transport": self.transport}
+        if self.accepts:
+            options["accept_transports"] = ",".join(self.accepts)
+        if "tls" in (self.transport, *self.accepts):
+            options |= self._tls_files
+        return {"datagrams": self.transport == "udp", "options": options}
+
     def start(self, host, kind, other_build=False, **settings):
         """`kind` is plain or serf for the library, agent, memberlist or serf_agent."""
         options = self.options
@@ -56,7 +79,7 @@ class Testbed:
         self._kinds[host] = (kind, other_build, settings)
         self._runs[host] += 1
         member = member_class(self.history, self.network, host, self._runs[host], str(program),
-                              **implied, **settings)
+                              **implied, **settings, **self._transport_settings())
         self._cleanup.callback(member.close)
         self._stalls.watch(member)
         self._all.append(member)
@@ -147,6 +170,11 @@ class Testbed:
             verdict = check(self.options.checker, path)
             if verdict.violated or not verdict.pending or end > deadline:
                 return verdict
+
+    def deaths_since(self, start):
+        """The observer and the name of each death that a process has reported."""
+        return [(member.id, name) for member in self._all
+                for at, name in member.deaths if at >= start]
 
     def save_logs(self, path):
         path.write_text("".join(f"--- {member.id}\n{member.log()}\n" for member in self._all))
