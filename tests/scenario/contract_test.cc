@@ -12,8 +12,8 @@
 namespace gossipod::sim::contract {
 namespace {
 
-Report expect_no_violation(std::uint64_t seed) {
-  Report report = run(generate(seed)).report;
+Report expect_no_violation(std::uint64_t seed, Variant variant = Variant::udp) {
+  Report report = run(generate(seed, variant)).report;
   for (const Violation& violation : report.violations()) {
     ADD_FAILURE() << "seed " << seed << " violates " << name_of(violation.obligation.check) << ": "
                   << violation.text;
@@ -28,6 +28,18 @@ TEST(Contract, GeneratedSchedulesKeepIt) {
     EXPECT_GT(total[static_cast<Check>(index)].verified, 0U)
         << "no schedule reaches " << check_names.at(index);
   }
+}
+
+TEST(Contract, SchedulesWithPacketConnectionsKeepIt) {
+  for (const Variant variant : {Variant::fallback, Variant::tcp, Variant::migration}) {
+    SCOPED_TRACE(variant_names.at(static_cast<std::size_t>(variant)));
+    const std::uint64_t last = variant == Variant::migration ? 15 : 50;
+    for (std::uint64_t seed = 1; seed <= last; ++seed) expect_no_violation(seed, variant);
+  }
+}
+
+TEST(Contract, AMemberThatRestartsBehindASilentProxyGetsStateAtOnce) {
+  for (const std::uint64_t seed : {45U, 64U}) expect_no_violation(seed, Variant::migration);
 }
 
 // Rare situations that the seeds above do not reach. A change to the generator must keep these
@@ -81,6 +93,7 @@ TEST_P(RareSchedules, KeepIt) {
   }
   ASSERT_EQ(sum, GetParam().checksum) << "the seed now gives another schedule";
   expect_no_violation(GetParam().seed);
+  expect_no_violation(GetParam().seed, Variant::no_fallback);
 }
 
 TEST(Contract, TheSameSeedGivesTheSameHistory) {

@@ -28,6 +28,11 @@ class Delivery : public testing::Test {
     senders.clear();
   }
 
+  // As among older releases, a member without UDP gets no packets.
+  void start_without_fallback(std::size_t members) {
+    start({.members = members, .lacks_framing = [](std::size_t) { return true; }});
+  }
+
   void start_with_packets_of(std::uint32_t bytes, std::size_t members, std::uint64_t seed = 1) {
     const auto configure = [bytes](std::size_t, Config& config) { config.packet_bytes = bytes; };
     start({.members = members, .configure = configure}, seed);

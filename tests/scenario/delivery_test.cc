@@ -287,7 +287,7 @@ TEST_F(Delivery, AProcessThatJoinsLongAfterItsStartGetsNoNotice) {
 }
 
 TEST_F(Delivery, AMemberThatOnlyTcpKeptAliveIsNotifiedOfWhatItMissed) {
-  start({.members = 3});
+  start_without_fallback(3);
   world->deafen(2);
   ASSERT_TRUE(send(0));
   world->run_for(10min);
@@ -311,7 +311,7 @@ TEST_F(Delivery, ARestartedMemberGetsOnlyNewMessagesAndNoNotice) {
 }
 
 TEST_F(Delivery, AnUnresponsiveMemberHoldsUpASenderOnlyBriefly) {
-  start({.members = 3});
+  start_without_fallback(3);
   ASSERT_TRUE(send(0));
   world->run_for(1s);
   world->deafen(2);  // TCP pings keep it alive
@@ -396,7 +396,7 @@ TEST_F(Delivery, AMemberHasEverythingFiveSecondsAfterAnOutage) {
   for (const bool only_udp : {true, false}) {
     for (const Duration outage : {12s, 17s, 23s, 29s}) {
       SCOPED_TRACE(testing::Message() << only_udp << " " << outage / 1s);
-      start({.members = 4});
+      only_udp ? start_without_fallback(4) : start({.members = 4});
       send_at_rate(10, 1s, 4);
       if (only_udp) {
         world->deafen(3);
@@ -413,7 +413,7 @@ TEST_F(Delivery, AMemberHasEverythingFiveSecondsAfterAnOutage) {
 
 TEST_F(Delivery, AGatewayCarriesTheMessagesOfAMemberWithNoOtherRoute) {
   for (const std::size_t members : {14U, 50U}) {
-    start({.members = members});
+    start_without_fallback(members);
     for (std::size_t other = 2; other < members; ++other) {
       world->loop().cut_datagrams(world->address_of(0), world->address_of(other));
       world->loop().cut_datagrams(world->address_of(other), world->address_of(0));
@@ -427,7 +427,7 @@ TEST_F(Delivery, AGatewayCarriesTheMessagesOfAMemberWithNoOtherRoute) {
 // The acks of the frames that have waited in its socket suggest a long round trip.
 TEST_F(Delivery, AGatewayIsFoundInTimeAfterAPause) {
   for (std::size_t gateway = 2; gateway < 8; ++gateway) {
-    start({.members = 8});
+    start_without_fallback(8);
     world->hold(1);
     send_at_rate(10, 2s, 1);
     world->deafen(1);
@@ -622,7 +622,7 @@ TEST_F(Delivery, ARestartedProcessThatListsNobodyPassesMessagesOn) {
 }
 
 TEST_F(Delivery, TheLastMessagesAreKeptForASilentMemberThatMayBeBack) {
-  start({.members = 3});
+  start_without_fallback(3);
   send_at_rate(1, 3s, 1);
   world->deafen(2);
   send_at_rate(1, 7s, 1);  // after 10 s the sender would gossip too
@@ -660,7 +660,7 @@ std::vector<std::uint8_t> gossiped_copy(std::uint64_t session, const swim::Prove
 }
 
 TEST_F(Delivery, AMemberThatHasOnlyTheGossipedCopyReportsIt) {
-  start({.members = 3});
+  start_without_fallback(3);
   world->deafen(2);
   const std::uint64_t session = swim::session_number(rng.next(), World::name_of(0));
   const std::string id = wire::encode_message_id({session, 0, world->address_of(0)});
@@ -699,7 +699,7 @@ TEST_F(Delivery, AGossipedCopyOfAnOlderReleaseIsDeliveredWithoutItsSession) {
 
 // The others never see the sender absent.
 TEST_F(Delivery, AMemberIsNotifiedOfWhatItMissedFromASenderThatRestartedAtOnce) {
-  start({.members = 5});
+  start_without_fallback(5);
   world->deafen(4);
   send_at_rate(10, 10s, 1);
   world->kill(0);
@@ -748,7 +748,7 @@ TEST_F(Delivery, AnOlderReleaseRepairsOnlyMessagesThatAreKnownToBeNew) {
 
 // The others have freed the messages and have declared the sender dead, but it still has them.
 TEST_F(Delivery, AnOutageOfTheSenderDoesNotMakeAMemberGiveUp) {
-  start({.members = 5});
+  start_without_fallback(5);
   world->deafen(3);
   send_at_rate(10, 8s, 1);
   world->heal();

@@ -82,6 +82,15 @@ TEST_F(PacketConnections, PacketLossIsNoReasonToLeaveUdp) {
   EXPECT_EQ(total(Counter::packet_connections_opened), 0U);
 }
 
+TEST_F(PacketConnections, ASmallMtuIsNoReasonToLeaveUdp) {
+  start({.members = 2});
+  world->limit_datagrams(1, 512);
+  world->set_weather({50ms, 50ms});
+  for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0, 410));
+  world->run_for(30s);
+  EXPECT_EQ(total(Counter::packet_connections_opened), 0U);
+}
+
 TEST_F(PacketConnections, AMemberThatReceivesNoUdpFallsBackAndReturns) {
   start({.members = 5});
   world->deafen(2);

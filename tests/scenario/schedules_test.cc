@@ -47,6 +47,13 @@ TEST(Schedules, GeneratedSchedulesKeepTheGuarantees) {
   }
 }
 
+TEST(Schedules, SchedulesOverTcpKeepTheGuarantees) {
+  for (std::uint64_t seed = 1; seed <= 200; ++seed) {
+    const Schedule schedule = generate(seed, PacketTransport::tcp);
+    expect_no_violation(schedule, run_trial(schedule, true).ours);
+  }
+}
+
 // Suspects that keep sending from behind NAT, and suspicions that memberlist starts after a
 // removal.
 TEST(Schedules, RareGeneratedSchedulesKeepTheGuarantees) {

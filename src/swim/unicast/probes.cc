@@ -122,6 +122,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
   if (member && table_[*member].shared_state() == MemberState::suspect) {
     accused = table_[*member].incarnation;
   }
+  const bool is_short = probe.plan.is_short || probe.plan.session != 0;
   const std::uint8_t uptime = probe.asks_uptime ? uptime_query : 0;
   transmitter_.queue(now, {.kind = Intention::Kind::ping,
                            .to = probe.target->endpoint(),
@@ -131,7 +132,7 @@ void Probes::ping(TimePoint now, const Probe& probe) {
                            .incarnation = accused.value_or(Incarnation{}),
                            .buddy = accused.has_value(),
                            .may_combine = probe.plan.ends_unit,
-                           .uptime = probe.plan.session != 0 ? support_query : uptime,
+                           .uptime = is_short ? support_query : uptime,
                            .leave_by = probe.plan.leave_by,
                            .session = probe.plan.session});
 }

@@ -55,6 +55,7 @@ struct ProbePlan {
   IdentityRef only_through{};    // one indirect ping through this member, instead of a direct one
   IdentityRef leave_by{};        // the ping carries this node's leave, in that member's name
   bool ends_unit = false;        // see UnitTrials
+  bool is_short = false;         // neither the ping nor its ack carries gossip
 };
 
 struct Probe {

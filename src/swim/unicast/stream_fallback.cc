@@ -8,9 +8,11 @@ namespace {
 
 constexpr std::ptrdiff_t open_questions_max = 64;
 constexpr Duration question_gap = std::chrono::seconds{1};  // for one member
-// At 30 % loss, all of these pings or their acks are lost in 1 of 800 tests.
-constexpr int test_pings = 10;
+constexpr int test_pings = 16;
 constexpr Duration test_time_min = std::chrono::milliseconds{250};
+// If UDP has recently passed a test, the next doubt is probably due to packet loss too.
+constexpr Duration loss_memory = std::chrono::seconds{10};
+constexpr int loss_factor = 4;
 constexpr std::uint64_t is_test = 1;  // ProbePlan::owner_data
 
 }  // namespace
@@ -67,16 +69,21 @@ void StreamFallback::test_udp(TimePoint now, const IdentityRef& who, Duration ro
   if (std::ranges::count(tested_, who->endpoint()) > 0) return;
   tested_.push_back(who->endpoint());
   const Duration timeout = std::max(test_time_min, round_trip);
+  const Duration extra =
+      now < passed_at_ + loss_memory ? (loss_factor - 1) * test_time_min : Duration{0};
   probes_.start(now, *this, who,
-                {.timeout = timeout,
+                {.timeout = timeout + extra,
                  .repeat_after = timeout / test_pings,
                  .repeat_max = timeout / test_pings,
-                 .owner_data = is_test});
+                 .owner_data = is_test,
+                 .is_short = true});
 }
 
-void StreamFallback::on_ack(TimePoint /*now*/, const Probe& probe, TimePoint /*arrived*/,
+void StreamFallback::on_ack(TimePoint now, const Probe& probe, TimePoint /*arrived*/,
                             Bytes /*payload*/) {
-  if (probe.plan.owner_data == is_test) std::erase(tested_, probe.target->endpoint());
+  if (probe.plan.owner_data != is_test) return;
+  std::erase(tested_, probe.target->endpoint());
+  passed_at_ = now;
 }
 
 void StreamFallback::on_timeout(TimePoint now, const Probe& probe) {

@@ -44,8 +44,9 @@ class StreamFallback final : private StreamFallbackParts, private StreamOwner, p
   void test_udp(TimePoint now, const IdentityRef& who, Duration round_trip);
   void connect(TimePoint now, const IdentityRef& who);
 
-  std::vector<Question> questions_;  // open or recent
-  std::vector<Endpoint> tested_;     // by test_udp(), at this moment
+  std::vector<Question> questions_;         // open or recent
+  std::vector<Endpoint> tested_;            // by test_udp(), at this moment
+  TimePoint passed_at_ = TimePoint::min();  // the last test
 };
 
 }  // namespace gossipod::swim
