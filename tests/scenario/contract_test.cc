@@ -42,6 +42,14 @@ TEST(Contract, AMemberThatRestartsBehindASilentProxyGetsStateAtOnce) {
   for (const std::uint64_t seed : {45U, 64U}) expect_no_violation(seed, Variant::migration);
 }
 
+TEST(Contract, AQueryThatWaitedForAConnectionToAPausedMemberExpires) {
+  for (const std::uint64_t seed : {461U, 1118U}) expect_no_violation(seed, Variant::tcp);
+}
+
+TEST(Contract, AQuestionThatAProxyIgnoresDoesNotDelayTheFallback) {
+  expect_no_violation(565, Variant::fallback);
+}
+
 // Rare situations that the seeds above do not reach. A change to the generator must keep these
 // schedules, which the checksum of their description shows.
 struct RareSchedule {

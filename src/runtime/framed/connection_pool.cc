@@ -229,9 +229,11 @@ void ConnectionPool::on_opened(TimePoint now, PacketConnection& connection) {
 
 void ConnectionPool::on_handshake(TimePoint now, PacketConnection& connection, bool is_one_way) {
   connection.is_one_way = is_one_way;
-  flush_later(connection);
-  // The peer measures the waiting packets against the time in this frame.
-  if (!is_one_way) connection.add_echo_request(now, self());
+  // Otherwise activate() adds the first frame.
+  if (!is_one_way && (!connection.route || routes_.at(*connection.route).waiting.empty())) {
+    flush_later(connection);
+    connection.add_echo_request(now, self());
+  }
   activate(now, connection);
 }
 
@@ -291,6 +293,11 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
   if (previous != &connection) {
     if (previous != nullptr) retire(now, *previous);
     if (connection.token != 0) connection.trial_at = now + trial_gap;
+  }
+  if (!waiting.empty() && !connection.is_one_way) {
+    // The peer measures their delay against this frame. Earlier ones may have waited in its socket.
+    flush_later(connection);
+    connection.add_echo_request(now, self());
   }
   for (const Waiting& one : waiting) write(now, connection, one.packet, one.since);
 }

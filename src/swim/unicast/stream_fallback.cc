@@ -8,6 +8,7 @@ namespace {
 
 constexpr std::ptrdiff_t open_questions_max = 64;
 constexpr Duration question_gap = std::chrono::seconds{1};  // for one member
+constexpr Duration question_patience = std::chrono::seconds{2};
 constexpr int test_pings = 16;
 constexpr Duration test_time_min = std::chrono::milliseconds{250};
 // If UDP has recently passed a test, the next doubt is probably due to packet loss too.
@@ -33,15 +34,20 @@ void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
   std::erase_if(questions_, [&](const Question& one) {
     return !one.is_open && one.asked_at + question_gap <= now;
   });
-  if (std::ranges::find(questions_, who->endpoint(), &Question::to) != questions_.end()) return;
+  // TCP repeats a lost request to connect after 1 s, but then too rarely, and a proxy may have
+  // accepted it while no process was running. So short attempts accompany a long one.
+  Duration timeout = std::max(question_patience, 4 * context_.config.ack_timeout);
+  for (const Question& earlier : questions_) {
+    if (earlier.to != who->endpoint()) continue;
+    if (!earlier.is_open || now < earlier.asked_at + question_patience) return;
+    timeout = question_gap;
+  }
   if (std::ranges::count(tested_, who->endpoint()) > 0) return;
   if (std::ranges::count(questions_, true, &Question::is_open) >= open_questions_max) return;
-  questions_.push_back({who->endpoint(), now});
-  // TCP repeats a lost request to connect after 1 s, but then too rarely.
-  const Duration timeout = std::max(2 * question_gap, 4 * context_.config.ack_timeout);
-  exchanges_.open(
+  const StreamId stream = exchanges_.open(
       now + timeout,
       {.owner = this, .peer = who, .sequence = transmitter_.next_sequence(), .peer_down = true});
+  questions_.push_back({who->endpoint(), stream, now});
 }
 
 void StreamFallback::on_opened(const Exchange& exchange) {
@@ -55,13 +61,13 @@ void StreamFallback::on_reply(TimePoint now, const Exchange& exchange,
   exchanges_.finish(exchange.stream);
   on_closed(now, exchange, nullptr);
   const wire::Ack* const ack = exchanges_.read_ack(now, exchange, reply);
-  const auto question = std::ranges::find(questions_, exchange.to, &Question::to);
+  const auto question = std::ranges::find(questions_, exchange.stream, &Question::stream);
   if (ack == nullptr || ack->framing == 0 || question == questions_.end()) return;
   test_udp(now, exchange.peer, now - question->asked_at);
 }
 
 void StreamFallback::on_closed(TimePoint /*now*/, const Exchange& exchange, const Error* /*why*/) {
-  const auto question = std::ranges::find(questions_, exchange.to, &Question::to);
+  const auto question = std::ranges::find(questions_, exchange.stream, &Question::stream);
   if (question != questions_.end()) question->is_open = false;
 }
 

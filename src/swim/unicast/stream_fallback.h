@@ -30,6 +30,7 @@ class StreamFallback final : private StreamFallbackParts, private StreamOwner, p
  private:
   struct Question {
     Endpoint to;
+    StreamId stream;
     TimePoint asked_at;
     bool is_open = true;
   };
