@@ -229,11 +229,8 @@ void ConnectionPool::on_opened(TimePoint now, PacketConnection& connection) {
 
 void ConnectionPool::on_handshake(TimePoint now, PacketConnection& connection, bool is_one_way) {
   connection.is_one_way = is_one_way;
-  // Otherwise activate() adds the first frame.
-  if (!is_one_way && (!connection.route || routes_.at(*connection.route).waiting.empty())) {
-    flush_later(connection);
-    connection.add_echo_request(now, self());
-  }
+  flush_later(connection);
+  if (!is_one_way) connection.add_echo_request(now, self());
   activate(now, connection);
 }
 
@@ -294,7 +291,7 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
     if (previous != nullptr) retire(now, *previous);
     if (connection.token != 0) connection.trial_at = now + trial_gap;
   }
-  if (!waiting.empty() && !connection.is_one_way) {
+  if (!waiting.empty() && !connection.is_one_way && connection.unflushed() == 0) {
     // The peer measures their delay against this frame. Earlier ones may have waited in its socket.
     flush_later(connection);
     connection.add_echo_request(now, self());
