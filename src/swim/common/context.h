@@ -100,7 +100,7 @@ struct Context {
   }
   // A member that datagrams may not reach. It waits here for StreamFallback.
   struct PathDoubt {
-    enum class Evidence : std::uint8_t { none, timeouts, stream_ack };
+    enum class Evidence : std::uint8_t { none, timeouts, stream_ack, answered };
     IdentityRef who;
     Evidence evidence = Evidence::none;
   };

@@ -125,7 +125,7 @@ void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame&
   if (ack.relayed && !relay) relay = RouteFinder::likely_relay(*recipient);
   if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
-  if (!ack.relayed || relay) RouteFinder::on_ack(now, *recipient, relay);
+  if (!ack.relayed || relay) routes_.on_ack(now, *recipient, relay);
   const TimePoint arrived = actual_time(arrival, now) + arrival.held;
   const auto feedback = recipient->on_ack(now, {arrived, congestion_.on_ack(now)}, ack, window_,
                                           longest_datagram(context_.config));

@@ -133,6 +133,7 @@ class Recipient {
   struct Route {          // see RouteFinder
     IdentityRef relay{};  // the member that forwards its frames, if any
     TimePoint try_direct_at{};
+    TimePoint silent_since{};  // the first of the present timeouts
     std::uint32_t trials = 0;
     IdentityRef guess{};  // a random one of the relays that were tried last
   };

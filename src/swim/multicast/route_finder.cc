@@ -12,14 +12,17 @@ namespace {
 
 constexpr Duration direct_trial_interval = std::chrono::seconds{1};
 constexpr std::uint32_t timeouts_before_search = 2;  // a single one is probably a lost packet
-constexpr std::size_t timeouts_per_search = 3;       // until every other member was tried
+// A congested link causes short series of timeouts, and a test of UDP would add to its load.
+constexpr Duration silence_before_doubt = std::chrono::milliseconds{400};
+constexpr std::size_t timeouts_per_search = 3;  // until every other member was tried
 constexpr std::size_t relays_skipped_max = 256;
 
 }  // namespace
 
 void RouteFinder::on_timeout(TimePoint now, Recipient& recipient) {
+  if (recipient.timeouts() <= 1) recipient.route.silent_since = now;
   if (recipient.timeouts() < timeouts_before_search || recipient.lacks_multicast()) return;
-  if (context_.falls_back()) {
+  if (context_.falls_back() && now - recipient.route.silent_since >= silence_before_doubt) {
     context_.path_doubts.push({recipient.who, Context::PathDoubt::Evidence::timeouts});
   }
   if (recipient.route.relay) try_direct(now, recipient);
@@ -59,6 +62,9 @@ const IdentityRef& RouteFinder::likely_relay(const Recipient& recipient) {
 
 void RouteFinder::on_ack(TimePoint now, Recipient& recipient, IdentityRef relay) {
   if (relay && recipient.timeouts() == 0) return;  // another route has answered first
+  if (!relay && recipient.timeouts() >= timeouts_before_search && context_.falls_back()) {
+    context_.path_doubts.push({recipient.who, Context::PathDoubt::Evidence::answered});
+  }
   recipient.route.relay = std::move(relay);
   recipient.route.try_direct_at = now + direct_trial_interval;
 }

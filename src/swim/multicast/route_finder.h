@@ -32,7 +32,7 @@ class RouteFinder {
   // another search.
   [[nodiscard]] static const IdentityRef& likely_relay(const Recipient& recipient);
   // `relay` is null for a direct ack. Call before the recipient handles the ack.
-  static void on_ack(TimePoint now, Recipient& recipient, IdentityRef relay);
+  void on_ack(TimePoint now, Recipient& recipient, IdentityRef relay);
 
   [[nodiscard]] bool has_trials() const { return !trials_.empty(); }
   [[nodiscard]] std::optional<Trial> poll() { return trials_.pop(); }

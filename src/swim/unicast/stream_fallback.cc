@@ -9,11 +9,11 @@ namespace {
 constexpr std::ptrdiff_t open_questions_max = 64;
 constexpr Duration question_gap = std::chrono::seconds{1};  // for one member
 constexpr Duration question_patience = std::chrono::seconds{2};
-constexpr int test_pings = 16;
-constexpr Duration test_time_min = std::chrono::milliseconds{250};
+// Each test has enough pings for a lossy path, and waits long enough for a congested one.
+constexpr Duration test_time_min = std::chrono::seconds{1};
+constexpr int test_pings = 32;
 // If UDP has recently passed a test, the next doubt is probably due to packet loss too.
 constexpr Duration loss_memory = std::chrono::seconds{10};
-constexpr int loss_factor = 4;
 constexpr std::uint64_t is_test = 1;  // ProbePlan::owner_data
 
 }  // namespace
@@ -22,6 +22,10 @@ void StreamFallback::on_doubt(TimePoint now, const Context::PathDoubt& doubt) {
   if (!context_.use_connection) return;
   // Without UDP, it shows that a new connection is faster than the one that carries the packets.
   if (!context_.falls_back()) return context_.use_connection(doubt.who->endpoint());
+  if (doubt.evidence == Context::PathDoubt::Evidence::answered) {
+    if (std::erase(tested_, doubt.who->endpoint()) > 0) passed_at_ = now;
+    return probes_.cancel(*this, doubt.who->name());
+  }
   if (doubt.evidence != Context::PathDoubt::Evidence::none) return ask(now, doubt.who);
   if (probes_.is_waiting_for(doubt.who->name())) return;
   const Duration timeout = context_.config.ack_timeout;
@@ -75,8 +79,7 @@ void StreamFallback::test_udp(TimePoint now, const IdentityRef& who, Duration ro
   if (std::ranges::count(tested_, who->endpoint()) > 0) return;
   tested_.push_back(who->endpoint());
   const Duration timeout = std::max(test_time_min, round_trip);
-  const Duration extra =
-      now < passed_at_ + loss_memory ? (loss_factor - 1) * test_time_min : Duration{0};
+  const Duration extra = now < passed_at_ + loss_memory ? test_time_min / 2 : Duration{0};
   probes_.start(now, *this, who,
                 {.timeout = timeout + extra,
                  .repeat_after = timeout / test_pings,
