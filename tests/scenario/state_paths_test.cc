@@ -187,7 +187,7 @@ TEST_F(StatePaths, WithoutTcpAFullPacketIsRepeatedUntilItArrives) {
 }
 
 TEST_F(StatePaths, AMemberBehindAGatewayReadsAndWritesOverTcp) {
-  start({.members = 14});
+  start({.members = 14, .lacks_framing = [](std::size_t) { return true; }});
   use_gateway(13, 6, /*cuts_tcp=*/false);
   for (int i = 0; i < 50; ++i) {
     for (const std::size_t owner : {0U, 13U}) {
