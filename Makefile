@@ -82,15 +82,18 @@ experiments:  ## simulate failures and write docs/experiments.md (45 minutes on 
 	  --plots build/experiments/plots.json --write docs/experiments.md
 	@python3 -B bench/plot.py build/experiments/plots.json
 
-contract:  ## check the guarantees of delivery and state with 20,000 schedules
+contract:  ## check the guarantees of delivery and state with 32,000 schedules
 	@tools/deps.sh test
 	@tools/build.sh experiments contract
 	@build/experiments/bin/contract --count 20000
+	@for variant in no_fallback fallback tcp migration; do \
+	  build/experiments/bin/contract --variant $$variant --count 3000 || exit 1; done
 
-schedules:  ## check the failure detector with 100,000 fault schedules (10 minutes on 2 cores)
+schedules:  ## check the failure detector with 130,000 fault schedules (15 minutes on 2 cores)
 	@tools/deps.sh test
 	@tools/build.sh experiments schedules
 	@build/experiments/bin/schedules --count 100000
+	@build/experiments/bin/schedules --tcp --count 30000
 
 fuzz:  ## run each fuzz target for T seconds (default 900)
 	@tools/deps.sh check

@@ -37,7 +37,7 @@ std::uint64_t draw_number(Entropy& entropy) {
 }
 
 // The lowest is evicted first.
-enum class Need : std::uint8_t { none, idle, busy, loses_packets, now };
+enum class Need : std::uint8_t { none, idle, busy, regular, loses_packets, now };
 
 Need need_for(TimePoint now, const PacketConnection& connection) {
   const bool is_new = now - connection.began < idle_for_eviction;
@@ -47,7 +47,8 @@ Need need_for(TimePoint now, const PacketConnection& connection) {
   // Alertmanager notices the end of its connection only when two packets are lost.
   if (connection.is_one_way && connection.id.incoming()) return Need::loses_packets;
   if (connection.used_at >= now) return Need::now;
-  return now - connection.used_at >= idle_for_eviction ? Need::idle : Need::busy;
+  if (now - connection.used_at >= idle_for_eviction) return Need::idle;
+  return is_new ? Need::busy : Need::regular;
 }
 
 }  // namespace
@@ -155,17 +156,17 @@ PacketConnection* ConnectionPool::find(StreamId stream) {
   return found == connections_.end() ? nullptr : &found->second;
 }
 
-bool ConnectionPool::make_room(TimePoint now) {
+bool ConnectionPool::make_room(TimePoint now, bool spares_regular) {
   const bool is_full = size() >= context_.connections_max ||
                        (size() >= connections_min && context_.host->is_short_of_descriptors());
-  return !is_full || evict(now);
+  return !is_full || evict(now, spares_regular);
 }
 
 // Probes and broadcasts go to all members in turn. Evicting the connection that was used longest
 // ago would therefore always hit the one that is needed next.
-bool ConnectionPool::evict(TimePoint now) {
+bool ConnectionPool::evict(TimePoint now, bool spares_regular) {
   PacketConnection* victim = nullptr;
-  Need least = Need::now;
+  Need least = spares_regular ? Need::busy : Need::now;
   std::uint32_t equals = 0;
   for (auto& [id, connection] : connections_) {
     const Need need = need_for(now, connection);
@@ -208,7 +209,9 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
 }
 
 PacketConnection* ConnectionPool::accept(TimePoint now, StreamId stream, const Endpoint& from) {
-  if (!make_room(now)) return nullptr;
+  // Those accepted in this iteration cannot be evicted yet, so a burst would evict all the others.
+  if (!make_room(now, /*spares_regular=*/accepted_at_ == now)) return nullptr;
+  accepted_at_ = now;
   PacketConnection& connection =
       connections_.try_emplace(stream.value(), stream, from, now).first->second;
   connection.state = ConnectionState::ready;

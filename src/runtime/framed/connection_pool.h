@@ -60,7 +60,7 @@ class ConnectionPool {
   void close(TimePoint now, PacketConnection& connection);
   void reset(TimePoint now, PacketConnection& connection);
   // Closes the connection that is least needed. Returns false if all are needed at this moment.
-  bool evict(TimePoint now);
+  bool evict(TimePoint now, bool spares_regular = false);
 
   void on_trial(TimePoint now, const UdpTrial& trial);
   void on_deadline(TimePoint now);
@@ -87,7 +87,7 @@ class ConnectionPool {
   [[nodiscard]] bool prefers_udp() const { return settings_.transport == PacketTransport::udp; }
   [[nodiscard]] FrameSender self();
   [[nodiscard]] Route& route_to(TimePoint now, const Endpoint& member);
-  [[nodiscard]] bool make_room(TimePoint now);
+  [[nodiscard]] bool make_room(TimePoint now, bool spares_regular = false);
   void dial(TimePoint now, const Endpoint& member, Route& route);
   void wait(TimePoint now, Route& route, Bytes packet);
   // Drops the waiting packets that are too old or too many.
@@ -112,6 +112,7 @@ class ConnectionPool {
   std::map<std::uint32_t, PacketConnection> connections_;  // by StreamId
   std::map<Endpoint, Route> routes_;
   std::vector<StreamId> unflushed_;
+  TimePoint accepted_at_ = never;
   TimePoint sweep_at_ = never;
   std::uint32_t next_id_ = 0;
 };

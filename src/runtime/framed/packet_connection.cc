@@ -24,7 +24,8 @@ constexpr std::size_t frame_header_bytes_max = 96;
 }  // namespace
 
 void PacketConnection::add(const FrameSender& self, wire::PacketFrame frame, TimePoint sent_at) {
-  frame.sender = self.address;
+  // A client that has sent no valid packet learns nothing from its echoes.
+  frame.sender = id.incoming() && !proven ? "0.0.0.0:0" : self.address;
   if (!is_one_way) frame.sent_at = self.clock_base + microseconds_of(sent_at);
   if (output_.empty()) reserve(output_, frame.payload.size() + 2 * frame_header_bytes_max);
   wire::append_frame(output_, frame);

@@ -1,7 +1,7 @@
 # Sessions are played by doubles here, so nothing above wire is linked.
 set(sources deadline_heap_test.cc driver_test.cc entropy_test.cc reactor/alarm_clock_test.cc
             reactor/handler_memory_test.cc sockets/lingerers_test.cc sockets/segmentation_test.cc
-            sockets/sleep_test.cc)
+            sender_clock_test.cc sockets/sleep_test.cc)
 if(GOSSIPOD_WITH_ASIO)
   list(APPEND sources sockets/arrival_age_test.cc reactor/asio_face_test.cc steady_state_test.cc)
 endif()
