@@ -209,7 +209,8 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
     folder = root / "build" / "lint"
     # A separate build tree, because clang-tidy cannot read GCC's precompiled headers.
     made = subprocess.run(
-        ["cmake", "--preset", "clang", "-B", str(folder / "tree"), "-DGOSSIPOD_QUICK_BUILD=OFF"],
+        ["cmake", "--preset", "clang", "-B", str(folder / "tree"), "-DGOSSIPOD_QUICK_BUILD=OFF",
+         "-DGOSSIPOD_FUZZ=ON"],
         cwd=root, capture_output=True, text=True, check=False)
     if made.returncode != 0:
         raise SetupError(f"configuring failed:\n{made.stdout}{made.stderr}")

@@ -9,6 +9,7 @@
 #include <string>
 #include <utility>
 
+#include "base/transport_config.h"
 #include "wire/little_endian.h"
 
 namespace gossipod::runtime {
@@ -17,6 +18,7 @@ namespace {
 using ConnectionState = PacketConnection::State;
 
 constexpr Duration redial_after_failure = std::chrono::milliseconds{100};
+constexpr Duration redial_after_rejection = std::chrono::seconds{1};  // a handshake is expensive
 constexpr Duration redial_unconnected = std::chrono::seconds{1};
 // The peer may be paused, and its queue of connections must not fill up meanwhile.
 constexpr Duration redial_unanswered = std::chrono::seconds{3};
@@ -26,7 +28,6 @@ constexpr Duration simultaneous_dials = std::chrono::seconds{3};
 constexpr Duration retirement = std::chrono::seconds{2};
 constexpr Duration idle_for_eviction = std::chrono::seconds{1};
 constexpr Duration trial_gap = std::chrono::seconds{1};
-constexpr std::uint8_t trials_before_warning = 3;  // fewer may have been lost
 constexpr std::size_t connections_min = 32;
 constexpr std::size_t flush_bytes = 32 << 10;
 
@@ -292,7 +293,10 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
   }
   if (previous != &connection) {
     if (previous != nullptr) retire(now, *previous);
-    if (connection.token != 0) connection.trial_at = now + trial_gap;
+    const bool is_fallback = prefers_udp() && connection.token != 0;
+    if (is_fallback) connection.trial_at = now + trial_gap;
+    if (is_fallback && previous == nullptr)
+      log_change(now, *connection.route, PacketTransport::tcp);
   }
   if (!waiting.empty() && !connection.is_one_way && connection.unflushed() == 0) {
     // The peer measures their delay against this frame. Earlier ones may have waited in its socket.
@@ -308,11 +312,14 @@ void ConnectionPool::try_udp(TimePoint now, PacketConnection& connection) {
   if (now < connection.trial_at || !connection.route) return;
   connection.trial_at = now + trial_gap;
   send_trial(*connection.route, {.token = connection.token});
-  if (connection.trials > trials_before_warning || connection.trials++ < trials_before_warning)
-    return;
-  const std::string peer = to_string(*connection.route);
-  reporter_.tell_limited(now, Fact::Level::warning, Fact::Id::transport_changed,
-                         {{"peer", peer}, {"transport", std::string_view{"tcp"}}});
+}
+
+void ConnectionPool::log_change(TimePoint now, const Endpoint& member, PacketTransport transport) {
+  const auto level = transport == PacketTransport::udp ? Fact::Level::info : Fact::Level::warning;
+  const std::string peer = to_string(member);
+  const std::string_view name = transport_names[static_cast<std::size_t>(transport)];
+  reporter_.tell_limited(now, level, Fact::Id::transport_changed,
+                         {{"peer", peer}, {"transport", name}});
 }
 
 void ConnectionPool::send_trial(const Endpoint& to, const UdpTrial& trial) {
@@ -330,11 +337,7 @@ void ConnectionPool::on_trial(TimePoint now, const UdpTrial& trial) {
   if (!member) return;
   if (!trial.is_reply) return send_trial(*member, {.is_reply = true, .token = trial.token});
   if (!prefers_udp() || connection.is_retired) return;
-  if (connection.trials > trials_before_warning) {
-    const std::string peer = to_string(*member);
-    reporter_.tell_limited(now, Fact::Level::info, Fact::Id::transport_changed,
-                           {{"peer", peer}, {"transport", std::string_view{"udp"}}});
-  }
+  if (connection.route) log_change(now, *member, PacketTransport::udp);
   retire(now, connection);
 }
 
@@ -361,6 +364,12 @@ void ConnectionPool::reset(TimePoint now, PacketConnection& connection) {
   link_.reset(connection.id);
   leave_route(now, connection);
   connections_.erase(connection.id.value());
+}
+
+void ConnectionPool::on_rejected(TimePoint now, PacketConnection& connection) {
+  const std::optional<Endpoint> member = connection.route;
+  reset(now, connection);
+  if (member) routes_.at(*member).dial_from = now + redial_after_rejection;
 }
 
 void ConnectionPool::leave_route(TimePoint now, PacketConnection& connection) {

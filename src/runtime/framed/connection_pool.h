@@ -59,6 +59,8 @@ class ConnectionPool {
   void on_proof(TimePoint now, PacketConnection& connection);
   void close(TimePoint now, PacketConnection& connection);
   void reset(TimePoint now, PacketConnection& connection);
+  // Its TLS handshake has failed.
+  void on_rejected(TimePoint now, PacketConnection& connection);
   // Closes the connection that is least needed. Returns false if all are needed at this moment.
   bool evict(TimePoint now, bool spares_regular = false);
 
@@ -96,6 +98,7 @@ class ConnectionPool {
   void flush_later(PacketConnection& connection);
   void activate(TimePoint now, PacketConnection& connection);
   void try_udp(TimePoint now, PacketConnection& connection);
+  void log_change(TimePoint now, const Endpoint& member, PacketTransport transport);
   void send_trial(const Endpoint& to, const UdpTrial& trial);
   void retire(TimePoint now, PacketConnection& connection);
   void leave_route(TimePoint now, PacketConnection& connection);

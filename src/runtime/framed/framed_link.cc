@@ -103,7 +103,9 @@ void FramedLink::deliver(TimePoint now, TimePoint clock, PacketConnection& conne
                                   .held = arrived - undelayed,
                                   .cold = !connection.has_carried_packets},
                       .bytes = packet_};
-  if (connection.is_tls != (settings_.transport == PacketTransport::tls)) {
+  const PacketTransport carrier = connection.is_tls ? PacketTransport::tls : PacketTransport::tcp;
+  const bool is_fallback = connection.token != 0 && settings_.transport == PacketTransport::udp;
+  if (carrier != settings_.transport && !is_fallback) {
     reporter_.count(Counter::other_transport_received);
   }
   const Counters& counters = *context_.counters;
@@ -241,6 +243,9 @@ void FramedLink::on_stream_closed(TimePoint now, StreamId stream, const Error* w
 }
 
 void FramedLink::on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
+  PacketConnection* const connection = connection_of(stream);
+  if (connection != nullptr && why.code == Errc::protocol)
+    return pool_->on_rejected(now, *connection);
   if (!forget(now, stream)) sink().on_stream_failed(now, stream, why);
 }
 

@@ -72,7 +72,6 @@ class PacketConnection {
   // Of a fallback connection: identifies it in the trials of UDP.
   std::uint64_t token = 0;
   TimePoint trial_at = never;
-  std::uint8_t trials = 0;
 
  private:
   void add(const FrameSender& self, wire::PacketFrame frame, TimePoint sent_at);

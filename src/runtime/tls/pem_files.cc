@@ -90,9 +90,11 @@ class PemText {
     text_.reserve(2 * raw_.size() + 1);  // growing would leave copies of the key
     for (std::string_view rest = raw_; !rest.empty();) {
       std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
-      const std::size_t joined = line.starts_with("-----END ") ? line.find(begin) : line.npos;
+      const std::size_t joined =
+          line.starts_with("-----END ") ? line.find(begin) : std::string_view::npos;
       line = line.substr(0, joined);
-      rest.remove_prefix(std::min(rest.size(), line.size() + (joined == line.npos ? 1 : 0)));
+      rest.remove_prefix(
+          std::min(rest.size(), line.size() + (joined == std::string_view::npos ? 1 : 0)));
       if (line.starts_with(byte_order_mark)) line.remove_prefix(byte_order_mark.size());
       if (line.ends_with(byte_order_mark)) line.remove_suffix(byte_order_mark.size());
       line = trimmed(line);

@@ -264,7 +264,8 @@ class OpenSslLink final : public TlsLink {
     if (session.is_verified(credentials_, wall_seconds()) || session.verify_again(credentials_)) {
       return true;
     }
-    log(now, Fact::Level::info, stream, session.failure());
+    log(now, Fact::Level::info, stream,
+        "closed an earlier connection, which a renewed certificate reopens: " + session.failure());
     abort(now, stream, {Errc::connection_failed, to_string(stream.peer), session.failure()});
     return false;
   }

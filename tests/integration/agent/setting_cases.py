@@ -96,6 +96,13 @@ class FrontEnds(unittest.TestCase):
                              effective(*more, f"-{flag}={typed(value)}")):
                 self.assertEqual(settings[key], "<hidden>" if value == KEY else value, key)
 
+    def test_a_later_file_can_empty_accept_transports(self):
+        base = Path(self.enterContext(tempfile.TemporaryDirectory()), "base.json")
+        base.write_text(json.dumps({"packet_transport": "tcp", "accept_transports": "udp"}))
+        for value, expected in (("", ""), ([], ""), (None, "udp")):
+            settings = effective("-config-file", base, config={"accept_transports": value})
+            self.assertEqual(settings["accept_transports"], expected, value)
+
     def test_every_front_end_accepts_the_standard_names(self):
         aliased = [row for row in library_options() if row["standard_name"] != row["name"]]
         self.assertEqual(len(aliased), 5)

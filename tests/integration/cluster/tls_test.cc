@@ -66,6 +66,24 @@ TEST(Tls, AChangeOfTheCaEndsTheConnectionsOfOtherMembers) {
   EXPECT_TRUE(eventually([&] { return anna.members().size() + bert.members().size() == 2; }));
 }
 
+TEST(Tls, APeerThatFailsTheHandshakeIsDialedOnceASecond) {
+  TestAuthority ours;
+  TestAuthority theirs;
+  const auto loop = std::make_shared<VirtualLoop>();
+  Parts parts;
+  parts.loop = loop;
+  const Gossipod anna = started(
+      built(theirs.secure(ConfigBuilder{}.with_name("anna").with_addr("10.0.0.1"), "anna")), parts);
+  Gossipod bert = started(
+      built(ours.secure(ConfigBuilder{}.with_name("bert").with_addr("10.0.0.2"), "bert")), parts);
+  for (int i = 0; i < 500; ++i) {
+    ASSERT_TRUE(bert.send_to(anna.local_endpoint(), "x"));
+    loop->run_for(10ms);
+  }
+  EXPECT_GE(bert.stats()[Counter::tls_handshakes_failed], 4U);
+  EXPECT_LE(bert.stats()[Counter::tls_handshakes_failed], 6U);
+}
+
 TEST(Tls, WorksInVirtualTimeWithPacketLoss) {
   TestAuthority authority;
   const auto loop = std::make_shared<VirtualLoop>(

@@ -42,6 +42,11 @@ TEST(ConfigErrors, Transports) {
       {"packet_transport",
        "must be tls, or accept_transports must list tls, because tls_cert_file is set",
        [](auto& b) { b.with_tls_cert_file("a.pem"); }},
+      {"tls_server_name", "must not begin with a dot",
+       [](auto& b) {
+         b.with_packet_transport(PacketTransport::tls).with_tls_server_name(".example");
+         b.with_tls_ca_file("a").with_tls_cert_file("b").with_tls_key_file("c");
+       }},
       {"tls_ca_file", "must not have control characters",
        [](auto& b) { b.with_tls_ca_file("ca.pem\r"); }},
   });

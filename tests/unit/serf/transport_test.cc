@@ -31,6 +31,25 @@ TEST_P(SerfWithoutUdp, DeliversAnEventOnce) {
   for (int i = 1; i <= size; ++i) EXPECT_EQ(events_of(i), Texts{"user deploy v1"}) << i;
 }
 
+TEST_P(SerfWithoutUdp, LogsAFallbackOncePerDirectionAndItsPacketsAreNoOtherTransport) {
+  for (int i = 1; i <= size; ++i) ASSERT_TRUE(n(i).event("deploy", name(i)));
+  pass(1s);
+  const int fallbacks = GetParam() == PacketTransport::udp ? size * (size - 1) : 0;
+  EXPECT_EQ(facts->count[Fact::Id::transport_changed], fallbacks);
+  EXPECT_EQ(n(1).node().stats()[Counter::other_transport_received], 0U);
+}
+
+using SerfMigration = VirtualFleet;
+
+TEST_F(SerfMigration, AUdpMemberCountsThePacketsOfATcpMember) {
+  start(1);
+  config.with_packet_transport(PacketTransport::tcp).with_accept_transports("udp");
+  start(2);
+  join(2);
+  pass(5s);
+  EXPECT_GT(n(1).node().stats()[Counter::other_transport_received], 0U);
+}
+
 TEST_P(SerfWithoutUdp, RotatesAKey) {
   const auto change = [&](KeyAction action, std::string_view key) {
     const auto report = n(1).keys(action, as_bytes(key));

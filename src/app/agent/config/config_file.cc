@@ -53,6 +53,7 @@ std::string origin_of(const JsonValue& value, const std::string& path) {
 // Templates write empty values for what they do not set.
 bool leaves_unset(const Setting& setting, const JsonValue& item) {
   if (item.kind == JsonKind::null) return true;
+  if (setting.key == "accept_transports") return false;  // an empty one ends a migration
   if (setting.option() != nullptr)
     return item.kind != JsonKind::object && option_text(item).empty();
   if (!item.is_blank()) return false;
