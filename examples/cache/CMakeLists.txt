@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG b00420720d9c5297cb8e02bbc66acc12bd6140cf)
+    GIT_TAG c0bd64bdb57010272b7e31fc683e7914acd81954)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.16 REQUIRED)
