@@ -1,4 +1,4 @@
-// The agent's own health, and the key check.
+// The agent's health and key check.
 import {describe} from './api.js';
 import {byId, el, fill, say} from './dom.js';
 import {bold, clock, count, duration, props, few, sign} from './format.js';
@@ -7,12 +7,12 @@ const KEY_USES_MAX = 2 ** 31;
 const SLOW = 'This host is short of CPU, is swapping or is losing packets. ' +
   'Its view of the cluster may be wrong.';
 
-// Mirrors the troubleshooting table in docs/operating.md.
+// Mirrors docs/operating.md.
 /** @type {Record<string, string>} */
 const ADVICE = {
   health_score: SLOW,
   late_turns: SLOW,
-  probe_fallbacks: 'Packets are blocked or lost. If they use UDP, open its port in both directions.',
+  probe_fallbacks: 'Packets are lost. With UDP, open its port in both directions.',
   refutations: 'Other members cannot reach this one. Check the network path to this host.',
   suspicions_degraded:
     'Members are declared dead with few confirmations. Check for a network partition or overload.',
@@ -52,8 +52,7 @@ export class AgentPanel {
     fill(byId('agent-props'), ...props({
       version: `${self.version} on ${self.body}`,
       uptime: duration(self.t - self.started),
-      encryption: self.packet_transport === 'tls' ? (self.encrypted ? 'TLS and keys' : 'TLS')
-        : self.encrypted ? 'on' : 'off',
+      encryption: self.packet_transport === 'tls' ? 'TLS' : self.encrypted ? 'on' : 'off',
       'encryptions with this key':
         self.encrypted ? share + (uses >= KEY_USES_MAX ? ': rotate the key' : '') : '',
     }));

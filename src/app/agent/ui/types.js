@@ -1,4 +1,4 @@
-// Global types for tsc. The page does not load this file.
+// Global types, read only by tsc.
 
 /**
  * @typedef {import('./api.js').Api} Api
