@@ -7,7 +7,6 @@
 namespace gossipod::swim {
 namespace {
 
-constexpr std::uint8_t first_protocol_with_stream_pings = 3;
 constexpr std::uint8_t first_protocol_with_nacks = 4;
 constexpr std::uint8_t nack_bond_open = 2;  // wire::Nack::refused
 

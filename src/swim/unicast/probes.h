@@ -27,6 +27,8 @@
 
 namespace gossipod::swim {
 
+inline constexpr std::uint8_t first_protocol_with_stream_pings = 3;
+
 class ProbeOwner;
 
 struct ProbePlan {

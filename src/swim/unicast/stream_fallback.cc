@@ -33,7 +33,6 @@ void StreamFallback::on_doubt(TimePoint now, const Context::PathDoubt& doubt) {
 }
 
 void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
-  constexpr std::uint8_t first_protocol_with_stream_pings = 3;
   if (who->versions().protocol_max < first_protocol_with_stream_pings) return;
   std::erase_if(questions_, [&](const Question& one) {
     return !one.is_open && one.asked_at + question_gap <= now;
