@@ -34,7 +34,8 @@ void Bonds::forget_failures_of_the_dead(TimePoint now) {
 
 void Bonds::scan(TimePoint now) {
   const std::size_t count = context_.keeps_streams ? context_.config.bonds : 0;
-  const bool changed = table_.epoch() != seen_epoch_ || now >= again_at_;
+  const bool changed = table_.epoch() != seen_epoch_ || now >= again_at_ ||
+                       comparison_.late_supporters() != seen_supporters_;
   if (count == 0 || context_.leaving) return;
   if (std::exchange(seen_passages_, table_.passages()) != table_.passages())
     forget_failures_of_the_dead(now);
@@ -49,6 +50,7 @@ void Bonds::scan(TimePoint now) {
   constexpr std::size_t rows_per_interval = 4096;
   scan_at_ = now + context_.config.probing_interval * (1 + table_.size() / rows_per_interval);
   seen_epoch_ = table_.epoch();
+  seen_supporters_ = comparison_.late_supporters();
   again_at_ = never;
   for (const Skipped& one : skipped_) {
     if (one.until > now) again_at_ = std::min(again_at_, one.until);

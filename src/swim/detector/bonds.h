@@ -110,6 +110,7 @@ class Bonds final : private BondsParts, private StreamOwner {
   std::vector<MemberIndex> wanted_;    // scratch
   std::uint64_t seen_epoch_ = 0;       // of the table
   std::uint64_t seen_passages_ = 0;    // of the table
+  std::uint32_t seen_supporters_ = 0;  // Comparison::late_supporters()
   TimePoint scan_at_{};                // earliest time of the next scan
   TimePoint again_at_ = never;         // forces a scan, as when a skip expires
   int declined_ = 0;                   // consecutive failed attempts

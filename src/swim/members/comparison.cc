@@ -7,6 +7,7 @@ namespace gossipod::swim {
 void Comparison::note_partner(MemberIndex member, bool compares) {
   if (!on()) return;
   partners_ = static_cast<std::uint16_t>(partners_ << 1 | (compares ? 1 : 0));
+  if (compares && table_[member].compares == Row::Compares::no) ++late_supporters_;
   table_.row(member).compares = compares ? Row::Compares::yes : Row::Compares::no;
 }
 

@@ -96,6 +96,8 @@ class Comparison {
     return std::exchange(partner_, std::nullopt);
   }
   [[nodiscard]] bool has_partner() const { return partner_.has_value(); }
+  // How often a member that seemed not to support digests has turned out to.
+  [[nodiscard]] std::uint32_t late_supporters() const { return late_supporters_; }
   // The number of differences so far that no recent change explained.
   [[nodiscard]] std::uint32_t unexplained() const { return unexplained_; }
 
@@ -119,6 +121,7 @@ class Comparison {
   const RecentChanges& changes_;
   std::uint16_t partners_ = 0;  // one bit per recent peer: it supports digests
   std::uint32_t unexplained_ = 0;
+  std::uint32_t late_supporters_ = 0;
   TimePoint agreed_until_ = TimePoint::min();
   TokenBucket answers_{16, std::chrono::microseconds{62'500}};
   // Start of a run of unexplained differences, which suggests that this node missed an update.

@@ -401,6 +401,14 @@ TEST(Bonds, SkipsMembersWithoutSupport) {
   EXPECT_TRUE(bench.streams().empty());
 }
 
+// A member answers the ping of a joiner that it has not heard of without a digest, like memberlist.
+TEST_F(BondsTest, AreOpenedSoonAfterAMemberTurnsOutToSupportThem) {
+  meet(2);
+  bench.hear(wire::Ping{.sequence = SequenceNumber{7}}, endpoint_of(2));
+  pass(4s);
+  EXPECT_EQ(bonds(), 1U);
+}
+
 TEST_F(BondsTest, WithoutDescriptorsThereAreNone) {
   meet(5);
   pass(2s);
