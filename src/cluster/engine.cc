@@ -26,8 +26,12 @@ Result<void> Engine::bind(SharedLoop& shared, const Config& config, bool dual_st
   auto link = attach(loop, config, dual_stack);
   if (!link) return link.error();
   if (*link == nullptr) return Error{Errc::invalid_config, "link_factory", "returned no link"};
-  own_link_ = std::move(*link);
-  link_ = transport_ ? &transport_->wrap(std::move(own_link_)) : own_link_.get();
+  if (transport_) {
+    link_ = &transport_->wrap(std::move(*link));
+  } else {
+    own_link_ = std::move(*link);
+    link_ = own_link_.get();
+  }
   return {};
 }
 
@@ -85,8 +89,9 @@ void Engine::finish_iteration() {
 }
 
 void Engine::update_transport(TimePoint now, Stats& gauges) {
-  gauges.packet_connections = gauges.tls_expiry_seconds =
-      0;  // the nodes of a loop share the object
+  // The nodes of a loop share the object, so it may have another node's values.
+  gauges.packet_connections = 0;
+  gauges.tls_expiry_seconds = 0;
   if (transport_) transport_->update(now, gauges);
 }
 

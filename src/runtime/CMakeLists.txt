@@ -1,6 +1,6 @@
 set(sources
   entropy.cc fork_mark.cc
-  framed/connection_pool.cc framed/framed_link.cc framed/packet_connection.cc
+  framed/connection_pool.cc framed/eviction.cc framed/framed_link.cc framed/packet_connection.cc
   posix/arrival_stamps.cc posix/batches.cc posix/file_attributes.cc posix/fork_guard.cc
   posix/netlink_routes.cc posix/new_socket.cc posix/plain_routes.cc posix/random_bytes.cc
   posix/ready_flag.cc posix/replace_file.cc posix/segments.cc posix/sleep_time.cc

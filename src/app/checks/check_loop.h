@@ -16,7 +16,7 @@
 
 namespace gossipod::app {
 
-class TlsContext;
+class HttpsContext;
 
 class CheckLoop {
  public:
@@ -26,7 +26,7 @@ class CheckLoop {
   [[nodiscard]] HostLookups& lookups() { return lookups_; }
   [[nodiscard]] Leftovers& leftovers() { return leftovers_; }
   // Null until the first HTTPS check sets it.
-  [[nodiscard]] std::shared_ptr<TlsContext>& tls_context() { return tls_context_; }
+  [[nodiscard]] std::shared_ptr<HttpsContext>& https_context() { return https_context_; }
 
   // Calls `start`, in the order of the requests, once one more run leaves enough descriptors for
   // the rest of the process.
@@ -40,7 +40,7 @@ class CheckLoop {
   Poller poller_;
   HostLookups lookups_;
   Leftovers leftovers_;
-  std::shared_ptr<TlsContext> tls_context_;
+  std::shared_ptr<HttpsContext> https_context_;
   const std::size_t runs_max_;
   std::set<const void*> running_;
   std::list<std::pair<const void*, std::function<void()>>> waiting_;

@@ -61,7 +61,7 @@ std::string check_request(const CheckDefinition& check, const HttpTarget& target
 class HttpRun final : public CheckRun {
  public:
   HttpRun(CheckLoop& loop, const CheckDefinition& check, const HttpTarget& target, const Done& done,
-          std::unique_ptr<TlsSession> tls)
+          std::unique_ptr<HttpsSession> tls)
       : done_{done},
         tls_{std::move(tls)},
         unsent_{check_request(check, target)},
@@ -126,7 +126,7 @@ class HttpRun final : public CheckRun {
 
   void on_bytes(std::string_view bytes) {
     if (!tls_) return response_.add(bytes);
-    TlsSession::Received received = tls_->receive(bytes);
+    HttpsSession::Received received = tls_->receive(bytes);
     response_.add(received.plaintext);
     if (received.closed) response_.close();
     if (!response_.finished()) tls_error_ = std::move(received.error);
@@ -143,7 +143,7 @@ class HttpRun final : public CheckRun {
   }
 
   const Done done_;
-  const std::unique_ptr<TlsSession> tls_;  // null for plain HTTP
+  const std::unique_ptr<HttpsSession> tls_;  // null for plain HTTP
   std::string tls_error_;
   std::string unsent_;
   HttpResponse response_;
@@ -212,7 +212,7 @@ Result<void> validate_http_check(const CheckDefinition& check) {
 
 std::unique_ptr<CheckRun> start_http_check(CheckLoop& loop, const CheckDefinition& check,
                                            const CheckRun::Done& done,
-                                           std::unique_ptr<TlsSession> tls) {
+                                           std::unique_ptr<HttpsSession> tls) {
   return std::make_unique<HttpRun>(loop, check, *parse_http_url(check.target), done,
                                    std::move(tls));
 }

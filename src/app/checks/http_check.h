@@ -11,7 +11,7 @@
 
 #include "app/checks/check.h"
 #include "app/checks/check_connection.h"
-#include "app/checks/tls_session.h"
+#include "app/checks/https_session.h"
 
 namespace gossipod::app {
 
@@ -28,9 +28,8 @@ struct HttpTarget {
 
 // Passes if a complete response with a 2xx status arrives within the timeout. An https URL needs
 // `tls`; see start_https_check().
-[[nodiscard]] std::unique_ptr<CheckRun> start_http_check(CheckLoop& loop,
-                                                         const CheckDefinition& check,
-                                                         const CheckRun::Done& done,
-                                                         std::unique_ptr<TlsSession> tls = nullptr);
+[[nodiscard]] std::unique_ptr<CheckRun> start_http_check(
+    CheckLoop& loop, const CheckDefinition& check, const CheckRun::Done& done,
+    std::unique_ptr<HttpsSession> tls = nullptr);
 
 }  // namespace gossipod::app

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "app/checks/http_check.h"
-#include "app/checks/tls_context.h"
-#include "app/checks/tls_session.h"
+#include "app/checks/https_context.h"
+#include "app/checks/https_session.h"
 
 namespace gossipod::app {
 namespace {
@@ -25,7 +25,7 @@ class HttpsRun final : public CheckRun {
 
  private:
   void await_context() {
-    TlsContext& shared = *loop_.tls_context();
+    HttpsContext& shared = *loop_.https_context();
     const auto context = shared.get();
     if (!context) return done_({false, context.error().detail});
     if (*context != nullptr) return start_request(*context);
@@ -37,7 +37,7 @@ class HttpsRun final : public CheckRun {
   void start_request(SSL_CTX* context) {
     std::string name = check_.tls_server_name;
     if (name.empty()) name = parse_http_url(check_.target)->address.host;
-    auto session = make_tls_session(context, std::move(name), !check_.tls_skip_verify);
+    auto session = make_https_session(context, std::move(name), !check_.tls_skip_verify);
     if (!session) return done_({false, session.error().detail});
     request_ = start_http_check(loop_, check_, done_, *std::move(session));
   }
@@ -55,7 +55,7 @@ class HttpsRun final : public CheckRun {
 
 std::unique_ptr<CheckRun> start_https_check(CheckLoop& loop, const CheckDefinition& check,
                                             const CheckRun::Done& done) {
-  if (!loop.tls_context()) loop.tls_context() = std::make_shared<TlsContext>();
+  if (!loop.https_context()) loop.https_context() = std::make_shared<HttpsContext>();
   return std::make_unique<HttpsRun>(loop, check, done);
 }
 

@@ -2,14 +2,13 @@
 
 #include <gossipod/assert.h>
 
-#include <array>
 #include <chrono>
-#include <cstring>
 #include <utility>
 
 #include "cluster/loop/own_thread.h"
 #include "cluster/loop/system_errors.h"
 #include "cluster/node_core.h"
+#include "runtime/random_number.h"
 
 #if defined(GOSSIPOD_WITH_ASIO)
 #include "runtime/reactor/asio_loop.h"
@@ -44,14 +43,6 @@ Result<std::unique_ptr<Loop>> make_portable() {
 #endif
 }
 
-std::uint64_t draw(Loop& loop) {
-  std::uint64_t word = 0;
-  std::array<std::uint8_t, sizeof word> bytes{};
-  loop.entropy().fill(bytes);
-  std::memcpy(&word, bytes.data(), sizeof word);
-  return word;
-}
-
 }  // namespace
 
 Result<OwnLoop> make_own_loop(Body body) {
@@ -66,7 +57,8 @@ Result<OwnLoop> make_own_loop(Body body) {
 }
 
 SharedLoop::SharedLoop(OwnLoop loop)
-    : own_{std::move(loop)}, pool_{std::make_shared<swim::IdentityPool>(draw(*own_.loop))} {}
+    : own_{std::move(loop)},
+      pool_{std::make_shared<swim::IdentityPool>(runtime::random_number(own_.loop->entropy()))} {}
 
 Result<std::shared_ptr<SharedLoop>> SharedLoop::start(Body body) {
   return catch_system_error([body]() -> Result<std::shared_ptr<SharedLoop>> {
@@ -134,6 +126,6 @@ Error SharedLoop::why_not() const {
                    : "the node has stopped"};
 }
 
-std::uint64_t SharedLoop::draw_seed() { return draw(loop()); }
+std::uint64_t SharedLoop::draw_seed() { return runtime::random_number(loop().entropy()); }
 
 }  // namespace gossipod::cluster

@@ -19,18 +19,20 @@ constexpr Duration watch_interval = std::chrono::seconds{1};
 constexpr Duration settling_time = std::chrono::milliseconds{250};
 
 // The process may change its working directory.
-std::string absolute_path(const std::string& path) {
-  std::error_code error;
-  const std::filesystem::path absolute = std::filesystem::absolute(path, error);
-  return path.empty() || error ? path : absolute.string();
+runtime::TlsOptions with_absolute_paths(runtime::TlsOptions options) {
+  for (std::string* path :
+       {&options.ca_file, &options.cert_file, &options.key_file, &options.crl_file}) {
+    std::error_code error;
+    const std::filesystem::path absolute = std::filesystem::absolute(*path, error);
+    if (!path->empty() && !error) *path = absolute.string();
+  }
+  return options;
 }
 
 }  // namespace
 
 CredentialsWatcher::CredentialsWatcher(const Config& config)
-    : options_{absolute_path(config.tls_ca_file), absolute_path(config.tls_cert_file),
-               absolute_path(config.tls_key_file), absolute_path(config.tls_crl_file),
-               config.tls_server_name} {}
+    : options_{with_absolute_paths(runtime::TlsOptions::of(config))} {}
 
 CredentialsWatcher::~CredentialsWatcher() {
   stop();

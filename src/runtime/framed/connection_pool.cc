@@ -3,14 +3,13 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <memory>
 #include <string>
 #include <utility>
 
 #include "base/transport_config.h"
-#include "wire/little_endian.h"
+#include "runtime/random_number.h"
 
 namespace gossipod::runtime {
 namespace {
@@ -26,31 +25,9 @@ constexpr Duration redial_when_heard = std::chrono::milliseconds{200};
 constexpr Duration sweep_gap = std::chrono::milliseconds{50};
 constexpr Duration simultaneous_dials = std::chrono::seconds{3};
 constexpr Duration retirement = std::chrono::seconds{2};
-constexpr Duration idle_for_eviction = std::chrono::seconds{1};
 constexpr Duration trial_gap = std::chrono::seconds{1};
 constexpr std::size_t connections_min = 32;
 constexpr std::size_t flush_bytes = 32 << 10;
-
-std::uint64_t draw_number(Entropy& entropy) {
-  std::array<std::uint8_t, sizeof(std::uint64_t)> bytes{};
-  entropy.fill(bytes);
-  return wire::read_little_endian(bytes);
-}
-
-// The lowest is evicted first.
-enum class Need : std::uint8_t { none, idle, busy, regular, loses_packets, now };
-
-Need need_for(TimePoint now, const PacketConnection& connection) {
-  const bool is_new = now - connection.began < idle_for_eviction;
-  if (connection.is_retired) return Need::none;
-  if (connection.id.incoming() && !connection.proven) return is_new ? Need::busy : Need::none;
-  if (connection.state != ConnectionState::ready) return is_new ? Need::now : Need::none;
-  // Alertmanager notices the end of its connection only when two packets are lost.
-  if (connection.is_one_way && connection.id.incoming()) return Need::loses_packets;
-  if (connection.used_at >= now) return Need::now;
-  if (now - connection.used_at >= idle_for_eviction) return Need::idle;
-  return is_new ? Need::busy : Need::regular;
-}
 
 }  // namespace
 
@@ -60,8 +37,8 @@ ConnectionPool::ConnectionPool(const PoolSettings& settings, const TransportCont
       context_{context},
       link_{link},
       reporter_{context.observer, context.counters},
-      rng_{draw_number(*context.entropy)},
-      clock_base_{draw_number(*context.entropy)} {}
+      rng_{random_number(*context.entropy)},
+      clock_base_{random_number(*context.entropy)} {}
 
 FrameSender ConnectionPool::self() {
   const Endpoint address = context_.host->advertised();
@@ -157,24 +134,14 @@ PacketConnection* ConnectionPool::find(StreamId stream) {
   return found == connections_.end() ? nullptr : &found->second;
 }
 
-bool ConnectionPool::make_room(TimePoint now, bool spares_regular) {
+bool ConnectionPool::make_room(TimePoint now, Need most) {
   const bool is_full = size() >= context_.connections_max ||
                        (size() >= connections_min && context_.host->is_short_of_descriptors());
-  return !is_full || evict(now, spares_regular);
+  return !is_full || evict(now, most);
 }
 
-// Probes and broadcasts go to all members in turn. Evicting the connection that was used longest
-// ago would therefore always hit the one that is needed next.
-bool ConnectionPool::evict(TimePoint now, bool spares_regular) {
-  PacketConnection* victim = nullptr;
-  Need least = spares_regular ? Need::busy : Need::now;
-  std::uint32_t equals = 0;
-  for (auto& [id, connection] : connections_) {
-    const Need need = need_for(now, connection);
-    if (need == Need::now || need > least) continue;
-    equals = std::exchange(least, need) == need ? equals + 1 : 1;
-    if (rng_.below(equals) == 0) victim = &connection;
-  }
+bool ConnectionPool::evict(TimePoint now, Need most) {
+  PacketConnection* const victim = least_needed(now, connections_, most, rng_);
   if (victim == nullptr) return false;
   reporter_.count(Counter::packet_connections_evicted);
   close(now, *victim);
@@ -191,7 +158,7 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
     if (route.dials.size() > 1) reset(now, newest);
   }
   route.redial_at = never;
-  if (!make_room(now)) {
+  if (!make_room(now, Need::loses_packets)) {
     route.dial_from = now + redial_after_failure;
     return;
   }
@@ -203,7 +170,7 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
       connections_.try_emplace(stream.value(), stream, member, now).first->second;
   connection.route = member;
   connection.is_tls = settings_.transport == PacketTransport::tls;
-  if (prefers_udp()) connection.token = draw_number(*context_.entropy) | 1U;
+  if (prefers_udp()) connection.token = random_number(*context_.entropy) | 1U;
   expire_at(connection, now + settings_.connect_timeout);
   route.dials.push_back(&connection);
   link_.open(stream, {member, {}});
@@ -211,7 +178,7 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
 
 PacketConnection* ConnectionPool::accept(TimePoint now, StreamId stream, const Endpoint& from) {
   // Those accepted in this iteration cannot be evicted yet, so a burst would evict all the others.
-  if (!make_room(now, /*spares_regular=*/accepted_at_ == now)) return nullptr;
+  if (!make_room(now, accepted_at_ == now ? Need::busy : Need::loses_packets)) return nullptr;
   accepted_at_ = now;
   PacketConnection& connection =
       connections_.try_emplace(stream.value(), stream, from, now).first->second;
@@ -221,7 +188,7 @@ PacketConnection* ConnectionPool::accept(TimePoint now, StreamId stream, const E
 }
 
 void ConnectionPool::on_opened(TimePoint now, PacketConnection& connection) {
-  connection.state = ConnectionState::greeting;
+  connection.state = connection.is_tls ? ConnectionState::handshake : ConnectionState::greeting;
   if (connection.is_tls) {
     // It is reported as written once the handshake is complete.
     return link_.write(connection.id, std::make_shared<const LargeBytes>());
@@ -233,9 +200,11 @@ void ConnectionPool::on_opened(TimePoint now, PacketConnection& connection) {
 
 void ConnectionPool::on_handshake(TimePoint now, PacketConnection& connection, bool is_one_way) {
   connection.is_one_way = is_one_way;
+  connection.state = ConnectionState::greeting;
+  if (is_one_way) return activate(now, connection);
+  // Packets wait for the reply. If the peer is paused now, it could not tell how old they are.
   flush_later(connection);
-  if (!is_one_way) connection.add_echo_request(now, self());
-  activate(now, connection);
+  connection.add_echo_request(now, self());
 }
 
 bool ConnectionPool::on_frame(TimePoint now, TimePoint clock, PacketConnection& connection,
@@ -311,7 +280,7 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
 void ConnectionPool::try_udp(TimePoint now, PacketConnection& connection) {
   if (now < connection.trial_at || !connection.route) return;
   connection.trial_at = now + trial_gap;
-  send_trial(*connection.route, {.token = connection.token});
+  UdpTrial{.token = connection.token}.send(link_, *connection.route);
 }
 
 void ConnectionPool::log_change(TimePoint now, const Endpoint& member, PacketTransport transport) {
@@ -322,12 +291,6 @@ void ConnectionPool::log_change(TimePoint now, const Endpoint& member, PacketTra
                          {{"peer", peer}, {"transport", name}});
 }
 
-void ConnectionPool::send_trial(const Endpoint& to, const UdpTrial& trial) {
-  const UdpTrial::Datagram bytes = trial.encode();
-  const TxDatagram datagram{{to, {}}, bytes};
-  link_.send({&datagram, 1});
-}
-
 void ConnectionPool::on_trial(TimePoint now, const UdpTrial& trial) {
   const auto found = std::ranges::find_if(
       connections_, [&](const auto& entry) { return entry.second.token == trial.token; });
@@ -335,7 +298,7 @@ void ConnectionPool::on_trial(TimePoint now, const UdpTrial& trial) {
   PacketConnection& connection = found->second;
   const auto member = connection.id.incoming() ? connection.proven : connection.remote;
   if (!member) return;
-  if (!trial.is_reply) return send_trial(*member, {.is_reply = true, .token = trial.token});
+  if (!trial.is_reply) return UdpTrial{.is_reply = true, .token = trial.token}.send(link_, *member);
   if (!prefers_udp() || connection.is_retired) return;
   if (connection.route) log_change(now, *member, PacketTransport::udp);
   retire(now, connection);

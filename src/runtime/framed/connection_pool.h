@@ -21,6 +21,7 @@
 #include "base/endpoint_text.h"
 #include "base/reporter.h"
 #include "base/rng.h"
+#include "runtime/framed/eviction.h"
 #include "runtime/framed/packet_connection.h"
 #include "runtime/framed/udp_trial.h"
 #include "runtime/transport_context.h"
@@ -61,8 +62,8 @@ class ConnectionPool {
   void reset(TimePoint now, PacketConnection& connection);
   // Its TLS handshake has failed.
   void on_rejected(TimePoint now, PacketConnection& connection);
-  // Closes the connection that is least needed. Returns false if all are needed at this moment.
-  bool evict(TimePoint now, bool spares_regular = false);
+  // Closes the connection that is least needed. Returns false if the need for all exceeds `most`.
+  bool evict(TimePoint now, Need most = Need::loses_packets);
 
   void on_trial(TimePoint now, const UdpTrial& trial);
   void on_deadline(TimePoint now);
@@ -89,7 +90,7 @@ class ConnectionPool {
   [[nodiscard]] bool prefers_udp() const { return settings_.transport == PacketTransport::udp; }
   [[nodiscard]] FrameSender self();
   [[nodiscard]] Route& route_to(TimePoint now, const Endpoint& member);
-  [[nodiscard]] bool make_room(TimePoint now, bool spares_regular = false);
+  [[nodiscard]] bool make_room(TimePoint now, Need most);
   void dial(TimePoint now, const Endpoint& member, Route& route);
   void wait(TimePoint now, Route& route, Bytes packet);
   // Drops the waiting packets that are too old or too many.
@@ -99,7 +100,6 @@ class ConnectionPool {
   void activate(TimePoint now, PacketConnection& connection);
   void try_udp(TimePoint now, PacketConnection& connection);
   void log_change(TimePoint now, const Endpoint& member, PacketTransport transport);
-  void send_trial(const Endpoint& to, const UdpTrial& trial);
   void retire(TimePoint now, PacketConnection& connection);
   void leave_route(TimePoint now, PacketConnection& connection);
   void expire_at(PacketConnection& connection, TimePoint time);
@@ -112,7 +112,7 @@ class ConnectionPool {
   const std::uint64_t clock_base_;
   Endpoint advertised_;
   EndpointText advertised_text_;
-  std::map<std::uint32_t, PacketConnection> connections_;  // by StreamId
+  PacketConnections connections_;
   std::map<Endpoint, Route> routes_;
   std::vector<StreamId> unflushed_;
   TimePoint accepted_at_ = never;

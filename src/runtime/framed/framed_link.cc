@@ -223,7 +223,7 @@ void FramedLink::on_stream_written(TimePoint now, StreamId stream) noexcept {
   PacketConnection* const connection = connection_of(stream);
   if (connection == nullptr) return sink().on_stream_written(now, stream);
   connection->on_written();
-  if (connection->is_tls && connection->state == PacketConnection::State::greeting) {
+  if (connection->state == PacketConnection::State::handshake) {
     pool_->on_handshake(now, *connection, tls_->security(stream) != TlsLink::Security::gossipod);
   }
 }

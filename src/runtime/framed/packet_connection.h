@@ -12,6 +12,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -29,7 +30,7 @@ struct FrameSender {
 
 class PacketConnection {
  public:
-  enum class State : std::uint8_t { connecting, greeting, ready };
+  enum class State : std::uint8_t { connecting, handshake, greeting, ready };
 
   PacketConnection(StreamId stream, const Endpoint& other_end, TimePoint now)
       : id{stream}, remote{other_end}, began{now}, used_at{now} {}
@@ -89,5 +90,7 @@ class PacketConnection {
   TimePoint asked_at_ = never;
   TimePoint check_clock_from_ = TimePoint::min();
 };
+
+using PacketConnections = std::map<std::uint32_t, PacketConnection>;  // by StreamId
 
 }  // namespace gossipod::runtime

@@ -4,6 +4,7 @@
 
 #include <gossipod/bytes.h>
 #include <gossipod/limits.h>
+#include <gossipod/link.h>
 
 #include <array>
 #include <cstdint>
@@ -21,11 +22,12 @@ struct UdpTrial {
   bool is_reply = false;
   std::uint64_t token = 0;  // of the connection
 
-  [[nodiscard]] Datagram encode() const {
+  void send(Link& link, const Endpoint& to) const {
     const Kind kind = is_reply ? Kind::echo_reply : Kind::echo_request;
     Datagram datagram{wire::framing_mark, static_cast<std::uint8_t>(kind)};
     wire::write_little_endian(MutableBytes{datagram}.subspan(2, sizeof token), token);
-    return datagram;
+    const TxDatagram packet{{to, {}}, datagram};
+    link.send({&packet, 1});
   }
 
   [[nodiscard]] static std::optional<UdpTrial> decode(Bytes datagram) {

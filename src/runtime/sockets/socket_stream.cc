@@ -1,7 +1,6 @@
 #include "runtime/sockets/socket_stream.h"
 
 #include <gossipod/assert.h>
-#include <sys/resource.h>
 #include <sys/socket.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include <utility>
 
 #include "runtime/posix/tcp_keepalive.h"
+#include "runtime/sockets/descriptors.h"
 #include "runtime/sockets/sockets.h"
 
 namespace gossipod::runtime {
@@ -95,13 +95,7 @@ bool SocketStream::check_ended(MutableBytes scratch) {
   return true;
 }
 
-bool SocketStream::may_be_kept() const {
-  rlimit descriptors{};
-  if (::getrlimit(RLIMIT_NOFILE, &descriptors) != 0) return true;
-  // The system gives the lowest number that is free: so this is about how many are in use.
-  const auto number = static_cast<rlim_t>(std::max(fd_.get(), 0));
-  return number < descriptors.rlim_cur - descriptors.rlim_cur / 4;
-}
+bool SocketStream::may_be_kept() const { return is_below_reserve(fd_.get(), 4); }
 
 void SocketStream::reset() {
   // Closing with unfinished business and no patience is what sends an RST.

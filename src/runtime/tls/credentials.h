@@ -26,6 +26,11 @@ struct TlsOptions {
   std::string key_file;
   std::string crl_file;
   std::string server_name;
+
+  [[nodiscard]] static TlsOptions of(const Config& config) {
+    return {config.tls_ca_file, config.tls_cert_file, config.tls_key_file, config.tls_crl_file,
+            config.tls_server_name};
+  }
 };
 
 class TlsCredentials;  // in tls_context.h, which needs OpenSSL

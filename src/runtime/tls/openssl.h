@@ -32,4 +32,14 @@ using OpenSslPointer = std::unique_ptr<T, FreeOpenSsl>;
   return reason != nullptr ? reason : "unknown error";
 }
 
+// For a result of X509_verify_cert. A bad signature usually comes from another CA of the same name.
+[[nodiscard]] inline bool means_unknown_ca(long error) {
+  return error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT ||
+         error == X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY ||
+         error == X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE ||
+         error == X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT ||
+         error == X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN ||
+         error == X509_V_ERR_CERT_SIGNATURE_FAILURE;
+}
+
 }  // namespace gossipod::runtime

@@ -12,6 +12,7 @@ namespace gossipod::runtime {
 namespace {
 
 std::string cause_of(int error, bool is_issuer, TlsRole holder) {
+  if (means_unknown_ca(error)) return "is from an unknown CA";
   const std::string subject = is_issuer ? "has an issuer that " : "";
   switch (error) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
@@ -20,13 +21,6 @@ std::string cause_of(int error, bool is_issuer, TlsRole holder) {
       return subject + "is not yet valid; check the clocks";
     case X509_V_ERR_CERT_REVOKED:
       return subject + "is revoked";
-    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT:
-    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
-    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-    case X509_V_ERR_CERT_SIGNATURE_FAILURE:  // another CA of the same name
-      return "is from an unknown CA";
     case X509_V_ERR_INVALID_PURPOSE:
       return subject + "lacks the extended key usage " +
              (holder == TlsRole::client ? "clientAuth" : "serverAuth");

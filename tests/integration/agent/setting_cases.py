@@ -99,7 +99,8 @@ class FrontEnds(unittest.TestCase):
     def test_a_later_file_can_empty_accept_transports(self):
         base = Path(self.enterContext(tempfile.TemporaryDirectory()), "base.json")
         base.write_text(json.dumps({"packet_transport": "tcp", "accept_transports": "udp"}))
-        for value, expected in (("", ""), ([], ""), (None, "udp")):
+        default = effective()["accept_transports"]
+        for value, expected in (("", default), ([], default), (None, "udp")):
             settings = effective("-config-file", base, config={"accept_transports": value})
             self.assertEqual(settings["accept_transports"], expected, value)
 

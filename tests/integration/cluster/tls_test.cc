@@ -1,5 +1,6 @@
 // TLS through the C++ API: errors, and the thread that reloads the files.
 #include <gossipod/gossipod.h>
+#include <gossipod/serf.h>
 #include <gossipod/virtual.h>
 #include <gtest/gtest.h>
 
@@ -82,6 +83,47 @@ TEST(Tls, APeerThatFailsTheHandshakeIsDialedOnceASecond) {
   }
   EXPECT_GE(bert.stats()[Counter::tls_handshakes_failed], 4U);
   EXPECT_LE(bert.stats()[Counter::tls_handshakes_failed], 6U);
+}
+
+// The receiver dates packets by the fastest frame of their connection, so one must precede a pause.
+TEST(Tls, APauseDuringAHandshakeDoesNotReviveAnExpiredQuery) {
+  TestAuthority authority;
+  const Config first =
+      built(authority.secure(ConfigBuilder{}.with_name("anna").with_addr("10.0.0.1"), "anna"));
+  const Config second =
+      built(authority.secure(ConfigBuilder{}.with_name("bert").with_addr("10.0.0.2"), "bert"));
+  int on_time = 0;
+  for (Duration delay = 0ms; delay <= 300ms; delay += 10ms) {
+    const auto loop = std::make_shared<VirtualLoop>(
+        VirtualOptions{.conditions = {.latency_min = 20ms, .latency_max = 20ms}});
+    Parts parts;
+    parts.loop = loop;
+    Serf anna = *Serf::start(first, {}, nullptr, parts);
+    Serf bert = *Serf::start(second, {}, nullptr, parts);
+    const auto take_queries = [&] {
+      int count = 0;
+      while (const auto event = anna.next_event()) {
+        count += event->kind == serf::Event::Kind::query ? 1 : 0;
+      }
+      return count;
+    };
+    ASSERT_TRUE(bert.join("10.0.0.1", 10s));
+    loop->run_for(5s);
+    const Endpoint receiver = anna.node().local_endpoint();
+    loop->reject_streams(bert.node().local_endpoint(), receiver);
+    ASSERT_TRUE(bert.node().send_to(receiver, "ends the connection"));
+    loop->run_for(50ms);
+    loop->heal_all();
+    ASSERT_TRUE(bert.query("load", "", {.timeout = 500ms}));
+    loop->run_for(delay);
+    on_time += take_queries();
+    loop->stall(receiver, 900ms);
+    for (int step = 0; step < 50; ++step) {
+      loop->run_for(100ms);
+      EXPECT_EQ(take_queries(), 0) << delay / 1ms << " ms";
+    }
+  }
+  EXPECT_GT(on_time, 0);
 }
 
 TEST(Tls, WorksInVirtualTimeWithPacketLoss) {

@@ -19,7 +19,6 @@
 #include "app/text/secrets.h"
 #include "base/text.h"
 #include "base/value_text.h"
-// tidy: allow includes: the public API reads the TLS files only when it starts a node
 #include "runtime/tls/credentials.h"
 #include "serf/machine.h"
 
@@ -133,9 +132,7 @@ Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& se
 
 Result<void> check_tls_files(const Settings& settings, const Config& config) {
   if (!config.accepts(PacketTransport::tls)) return {};
-  const auto loaded =
-      runtime::load_credentials({config.tls_ca_file, config.tls_cert_file, config.tls_key_file,
-                                 config.tls_crl_file, config.tls_server_name});
+  const auto loaded = runtime::load_credentials(runtime::TlsOptions::of(config));
   if (!loaded) return settings.invalid(loaded.error().field, loaded.error().detail);
   return {};
 }

@@ -1,4 +1,4 @@
-#include "app/checks/tls_context.h"
+#include "app/checks/https_context.h"
 
 #include <openssl/pem.h>
 #include <openssl/ssl.h>
@@ -16,26 +16,26 @@
 #include "app/checks/detached_thread.h"
 #include "app/checks/trust_store.h"
 #include "runtime/sockets/fd.h"
+#include "runtime/tls/openssl.h"
 
 namespace gossipod::app {
 namespace {
 
-using OwnedSslContext = std::unique_ptr<SSL_CTX, decltype(&SSL_CTX_free)>;
+using runtime::OpenSslPointer;
 
 // Skips whatever is not a valid certificate.
 void trust_certificates(X509_STORE* store, const std::string& pem) {
-  const std::unique_ptr<BIO, decltype(&BIO_free)> input{
-      BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size())), BIO_free};
+  const OpenSslPointer<BIO> input{BIO_new_mem_buf(pem.data(), static_cast<int>(pem.size()))};
   for (std::size_t left = 0; input && left != BIO_ctrl_pending(input.get());) {
     left = BIO_ctrl_pending(input.get());
-    X509* const certificate = PEM_read_bio_X509_AUX(input.get(), nullptr, nullptr, nullptr);
-    if (certificate != nullptr) X509_STORE_add_cert(store, certificate);
-    X509_free(certificate);
+    const OpenSslPointer<X509> certificate{
+        PEM_read_bio_X509_AUX(input.get(), nullptr, nullptr, nullptr)};
+    if (certificate) X509_STORE_add_cert(store, certificate.get());
   }
 }
 
-OwnedSslContext make_check_context(const std::vector<std::string>& trusted) {
-  OwnedSslContext context{SSL_CTX_new(TLS_client_method()), SSL_CTX_free};
+OpenSslPointer<SSL_CTX> make_check_context(const std::vector<std::string>& trusted) {
+  OpenSslPointer<SSL_CTX> context{SSL_CTX_new(TLS_client_method())};
   if (!context) return context;
   if (SSL_CTX_get_min_proto_version(context.get()) < TLS1_2_VERSION)
     SSL_CTX_set_min_proto_version(context.get(), TLS1_2_VERSION);
@@ -52,13 +52,13 @@ OwnedSslContext make_check_context(const std::vector<std::string>& trusted) {
 
 }  // namespace
 
-struct TlsContext::Load {
+struct HttpsContext::Load {
   runtime::Fd notice{eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK)};
   std::atomic<bool> finished = false;
-  // OpenSSL frees its state at exit, so the thread must not use it after ~TlsContext().
+  // OpenSSL frees its state at exit, so the thread must not use it after ~HttpsContext().
   std::mutex mutex;
   bool abandoned = false;
-  OwnedSslContext context{nullptr, SSL_CTX_free};
+  OpenSslPointer<SSL_CTX> context;
 
   void run(const TrustStorePaths& paths) {
     const std::vector<std::string> trusted = read_trust_store(paths);
@@ -71,14 +71,14 @@ struct TlsContext::Load {
   }
 };
 
-TlsContext::~TlsContext() {
+HttpsContext::~HttpsContext() {
   if (!load_) return;
   const std::lock_guard lock{load_->mutex};
   load_->abandoned = true;
   load_->context.reset();
 }
 
-Result<SSL_CTX*> TlsContext::get() {
+Result<SSL_CTX*> HttpsContext::get() {
   if (!load_) {
     auto load = std::make_shared<Load>();
     const int error =
@@ -97,6 +97,6 @@ Result<SSL_CTX*> TlsContext::get() {
   return Error{Errc::unsupported, "", "OpenSSL cannot provide TLS; check OPENSSL_CONF"};
 }
 
-int TlsContext::notice() const { return load_->notice.get(); }
+int HttpsContext::notice() const { return load_->notice.get(); }
 
 }  // namespace gossipod::app

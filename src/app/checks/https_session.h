@@ -1,4 +1,4 @@
-// TlsSession: the client side of TLS for one request. It transforms bytes and does no I/O.
+// HttpsSession: the client side of TLS for one request. It transforms bytes and does no I/O.
 //
 // This is an interface so that the HTTP check also links in a build without TLS.
 #pragma once
@@ -13,7 +13,7 @@ struct ssl_ctx_st;
 
 namespace gossipod::app {
 
-class TlsSession {
+class HttpsSession {
  public:
   struct Received {
     std::string plaintext;
@@ -21,7 +21,7 @@ class TlsSession {
     std::string error;    // the cause, if the session failed after the plaintext
   };
 
-  virtual ~TlsSession() = default;
+  virtual ~HttpsSession() = default;
 
   // Call before receive(). The request is sent when the handshake is complete.
   virtual void set_request(std::string request) = 0;
@@ -35,8 +35,8 @@ class TlsSession {
 
 // Starts the handshake. `server_name` is a host name or an IP address. Defined only in a build with
 // TLS.
-[[nodiscard]] Result<std::unique_ptr<TlsSession>> make_tls_session(ssl_ctx_st* context,
-                                                                   std::string server_name,
-                                                                   bool verify);
+[[nodiscard]] Result<std::unique_ptr<HttpsSession>> make_https_session(ssl_ctx_st* context,
+                                                                       std::string server_name,
+                                                                       bool verify);
 
 }  // namespace gossipod::app

@@ -1,4 +1,4 @@
-// TlsContext: the OpenSSL context that all HTTPS checks share, with the system's trust store.
+// HttpsContext: the OpenSSL context that all HTTPS checks share, with the system's trust store.
 //
 // The store is loaded once, completely, and on a thread of its own. Parsing it is slow, and OpenSSL
 // would otherwise read a certificate directory during each handshake.
@@ -11,13 +11,13 @@
 
 namespace gossipod::app {
 
-class TlsContext {
+class HttpsContext {
  public:
-  TlsContext() = default;
+  HttpsContext() = default;
   // Waits while the thread parses certificates, but not while it reads files.
-  ~TlsContext();
-  TlsContext(const TlsContext&) = delete;
-  TlsContext& operator=(const TlsContext&) = delete;
+  ~HttpsContext();
+  HttpsContext(const HttpsContext&) = delete;
+  HttpsContext& operator=(const HttpsContext&) = delete;
 
   // The first call starts loading, as does the next call after an error. Returns null until the
   // context is ready. Does not block.

@@ -1,4 +1,4 @@
-#include "app/checks/tls_session.h"
+#include "app/checks/https_session.h"
 
 #include <gossipod/endpoint.h>
 #include <openssl/err.h>
@@ -8,29 +8,27 @@
 #include <cstddef>
 #include <utility>
 
+#include "runtime/tls/openssl.h"
+
 namespace gossipod::app {
 namespace {
 
-using OwnedSsl = std::unique_ptr<SSL, decltype(&SSL_free)>;
+using OwnedSsl = runtime::OpenSslPointer<SSL>;
 
 std::string certificate_problem(long code, const std::string& server_name) {
+  if (runtime::means_unknown_ca(code)) return "the certificate is signed by an unknown CA";
   switch (code) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
       return "the certificate has expired";
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
       return "the certificate is not valid for the name " + server_name;
-    case X509_V_ERR_DEPTH_ZERO_SELF_SIGNED_CERT:
-    case X509_V_ERR_SELF_SIGNED_CERT_IN_CHAIN:
-    case X509_V_ERR_UNABLE_TO_GET_ISSUER_CERT_LOCALLY:
-    case X509_V_ERR_UNABLE_TO_VERIFY_LEAF_SIGNATURE:
-      return "the certificate is signed by an unknown CA";
     default:
       return X509_verify_cert_error_string(code);
   }
 }
 
-class OpenSslSession final : public TlsSession {
+class OpenSslSession final : public HttpsSession {
  public:
   OpenSslSession(OwnedSsl ssl, std::string server_name)
       : ssl_{std::move(ssl)}, server_name_{std::move(server_name)} {}
@@ -115,15 +113,15 @@ bool start_handshake(SSL* ssl, bool verify) {
 
 }  // namespace
 
-Result<std::unique_ptr<TlsSession>> make_tls_session(ssl_ctx_st* context, std::string server_name,
-                                                     bool verify) {
+Result<std::unique_ptr<HttpsSession>> make_https_session(ssl_ctx_st* context,
+                                                         std::string server_name, bool verify) {
   ERR_clear_error();
-  OwnedSsl ssl{SSL_new(context), SSL_free};
+  OwnedSsl ssl{SSL_new(context)};
   if (!ssl || !set_server_name(ssl.get(), server_name) || !start_handshake(ssl.get(), verify)) {
     ERR_clear_error();
     return Error{Errc::system, "", "cannot start a TLS session for " + server_name};
   }
-  return std::unique_ptr<TlsSession>{
+  return std::unique_ptr<HttpsSession>{
       std::make_unique<OpenSslSession>(std::move(ssl), std::move(server_name))};
 }
 
