@@ -9,6 +9,7 @@ delay the events.
 import argparse
 import contextlib
 import json
+import os
 import resource
 import signal
 import statistics
@@ -20,6 +21,7 @@ from usage import anonymous_kib, available_kib, cpu_ms_per_second, resident_mib
 
 POLL_SECONDS = 0.25
 PAUSE_SECONDS = 1.5  # for the gossip about one event to end before the next
+BUSY_MS_MAX = 700 * len(os.sched_getaffinity(0))  # per second, of all members
 STATUS = ("members", "deaths", "packets", "bytes", "connections", "handshakes")
 CONNECTION_KIB = 48  # an estimate for one end, only to refuse a mesh that would exhaust the memory
 
@@ -83,14 +85,12 @@ class Cluster:
         return sum(member.status()[counter] for member in self.members)
 
     def await_handshakes(self) -> None:
-        """Waits until few are left. All members share a few CPUs, so they must not pile up."""
-        before = self.total("handshakes")
-        while True:
-            time.sleep(POLL_SECONDS / 5)
-            now = self.total("handshakes")
-            if now - before <= len(self.members) / 10:
-                return
-            before = now
+        """Waits for spare CPU time. All members share a few CPUs, so work must not pile up."""
+        begin = time.monotonic()
+        pids = [member.process.pid for member in self.members]
+        while sum(cpu_ms_per_second(pids, POLL_SECONDS / 2)) > BUSY_MS_MAX:
+            if time.monotonic() - begin > self.patience:
+                raise RunError("failed", f"the CPUs are saturated by {len(self.members)} members")
 
     def connect(self, member: Member) -> None:
         """Waits until the member has a packet connection to every other.

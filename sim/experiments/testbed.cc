@@ -15,6 +15,7 @@ WorldOptions options_of(std::size_t members, const Variant& variant) {
   WorldOptions options;
   options.members = members;
   options.configure = variant.configure;
+  options.lacks_framing = variant.lacks_framing;
   options.check_every = 1024;
   return options;
 }

@@ -19,7 +19,7 @@ void use_memberlist_rules(Config& config) {
 
 Variant memberlist_rules() {
   return {"memberlist's way", [](std::size_t, Config& config) { use_memberlist_rules(config); },
-          "memberlist"};
+          "memberlist", [](std::size_t) { return true; }};
 }
 
 Variant gossipod_defaults() {
@@ -27,9 +27,11 @@ Variant gossipod_defaults() {
 }
 
 Variant mixed_rules() {
-  return {"half of each", [](std::size_t member, Config& config) {
-            if (member % 2 == 1) use_memberlist_rules(config);
-          }};
+  const auto is_memberlist = [](std::size_t member) { return member % 2 == 1; };
+  const auto configure = [is_memberlist](std::size_t member, Config& config) {
+    if (is_memberlist(member)) use_memberlist_rules(config);
+  };
+  return {.key = "half of each", .configure = configure, .lacks_framing = is_memberlist};
 }
 
 std::vector<Variant> ablations() {

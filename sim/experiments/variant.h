@@ -13,7 +13,8 @@ namespace gossipod::sim::experiments {
 struct Variant {
   std::string key;  // identifies its runs in the cache
   std::function<void(std::size_t member, Config&)> configure;
-  std::string title{};  // empty: the key
+  std::string title{};                                      // empty: the key
+  std::function<bool(std::size_t member)> lacks_framing{};  // as in WorldOptions
 
   [[nodiscard]] const std::string& label() const { return title.empty() ? key : title; }
 };

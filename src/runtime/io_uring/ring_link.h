@@ -44,6 +44,7 @@ class RingLink final : public SocketLink, public RingUser {
 
   bool take_datagrams(TimePoint now) override;
   void take_connections(TimePoint now) override;
+  [[nodiscard]] bool reports_streams_first() const override { return true; }
   void wait() override;
   void stop_listening() override;
   [[nodiscard]] std::shared_ptr<SocketStream> make_stream(StreamId id,

@@ -98,17 +98,7 @@ void SocketLink::turn(TimePoint now) {
   const bool drained = sink_ != nullptr && take_datagrams(now) && !splitter_.has_left_over();
   if (splitter_.has_left_over()) request_turn();
   if (sink_ != nullptr) take_connections(now);
-  // The answer that a deadline waits for may lie on a stream.
-  const std::size_t active = streams_.size() - kept_;
-  if (sink_ != nullptr && judging && active > 0 &&
-      (active <= few_streams || now - polled_at_ >= many_streams_poll_gap)) {
-    polled_at_ = now;
-    for (const auto& [id, stream] : streams_) {
-      if (stream->kept) continue;
-      stream->readable |= !stream->connecting;
-      mark(stream);
-    }
-  }
+  if (sink_ != nullptr && judging && !reports_streams_first()) poll_streams(now);
   if (sink_ != nullptr && kept_ > 0 && now - looked_at_ >= kept_for_sure) look_at_kept(now);
   if (sink_ != nullptr) unheard_turns_ = attend_streams(now) ? 0 : unheard_turns_ + 1;
   const bool may_be_unheard = unheard_turns_ > 0 && unheard_turns_ <= limits::unheard_turns_max;
@@ -201,6 +191,18 @@ void SocketLink::mark(const std::shared_ptr<SocketStream>& stream) {
   if (stream->eventful) return;
   stream->eventful = true;
   eventful_.push_back(stream);
+}
+
+// The answer that a deadline waits for may lie on a stream.
+void SocketLink::poll_streams(TimePoint now) {
+  const std::size_t active = streams_.size() - kept_;
+  if (active == 0 || (active > few_streams && now < next_poll_)) return;
+  next_poll_ = now + many_streams_poll_gap;
+  for (const auto& [id, stream] : streams_) {
+    if (stream->kept) continue;
+    stream->readable |= !stream->connecting;
+    mark(stream);
+  }
 }
 
 bool SocketLink::attend_streams(TimePoint now) {

@@ -62,6 +62,8 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   // False if more is waiting.
   virtual bool take_datagrams(TimePoint now) = 0;
   virtual void take_connections(TimePoint now) = 0;
+  // True if every stream with input has been marked before an iteration that has a deadline.
+  [[nodiscard]] virtual bool reports_streams_first() const { return false; }
   // The turn is over: waits for the next of what was taken.
   virtual void wait() = 0;
   // Nothing more comes from the sockets, which are closed next.
@@ -103,6 +105,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   void adopt(Fd fd, const Endpoint& from);
   bool attend_streams(TimePoint now);  // false: the others in the next turn
   void attend(TimePoint now, const std::shared_ptr<SocketStream>& stream);
+  void poll_streams(TimePoint now);
   void look_at_kept(TimePoint now);
   void remove(const SocketStream& stream);
   void read(TimePoint now, const std::shared_ptr<SocketStream>& stream);
@@ -128,7 +131,7 @@ class SocketLink : public SocketStream::Owner, public Turnable {
   std::vector<std::shared_ptr<SocketStream>> eventful_;
   std::size_t kept_ = 0;             // of the streams, in silence
   TimePoint looked_at_{};            // whether they have ended
-  TimePoint polled_at_{};            // all other streams, for a deadline
+  TimePoint next_poll_{};            // of many streams
   std::uint32_t unheard_turns_ = 0;  // in a row, in which not all streams were read
   std::uint64_t cut_off_ = 0;        // not yet told
   std::uint32_t next_incoming_ = 0;

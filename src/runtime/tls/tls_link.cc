@@ -199,7 +199,7 @@ class OpenSslLink final : public TlsLink {
     sink().on_turn(now, drained);
     if (now >= review_at_) {
       review_at_ = now + tls_review_gap;
-      review();
+      if (wall_seconds() > first_expiry_) review();
     }
     const bool is_idle = !std::exchange(had_event_, false);
     if (!has_work()) return;
@@ -245,9 +245,11 @@ class OpenSslLink final : public TlsLink {
 
   void review() {
     const WallSeconds wall = wall_seconds();
+    first_expiry_ = WallSeconds::max();
     for (const auto& [id, stream] : streams_) {
-      const bool is_open = stream->state == TlsStream::State::open && stream->session;
-      if (is_open && !stream->session->is_verified(credentials_, wall)) queue(*stream);
+      if (stream->state != TlsStream::State::open || !stream->session) continue;
+      first_expiry_ = std::min(first_expiry_, stream->session->expires_at());
+      if (!stream->session->is_verified(credentials_, wall)) queue(*stream);
     }
   }
 
@@ -262,6 +264,7 @@ class OpenSslLink final : public TlsLink {
   // Ends the stream if the peer's certificate is no longer valid.
   [[nodiscard]] bool verify(TimePoint now, TlsStream& stream, TlsSession& session) {
     if (session.is_verified(credentials_, wall_seconds()) || session.verify_again(credentials_)) {
+      first_expiry_ = std::min(first_expiry_, session.expires_at());
       return true;
     }
     log(now, Fact::Level::info, stream,
@@ -421,6 +424,7 @@ class OpenSslLink final : public TlsLink {
   Duration budget_ = tls_turn_time;
   TimePoint worked_until_ = TimePoint::min();
   TimePoint review_at_ = TimePoint::min();
+  WallSeconds first_expiry_ = WallSeconds::max();  // no open stream's certificate expires earlier
   std::array<std::uint8_t, tls_record_bytes_max> plaintext_{};
 };
 

@@ -41,6 +41,7 @@ class TlsSession {
   // False if the peer was checked against other credentials, or its certificate has since expired.
   [[nodiscard]] bool is_verified(const TlsCredentialsRef& credentials, WallSeconds now) const;
   [[nodiscard]] bool verify_again(const TlsCredentialsRef& credentials);
+  [[nodiscard]] WallSeconds expires_at() const { return expires_at_; }
 
   // Why a call has failed, as a sentence about the peer.
   [[nodiscard]] const std::string& failure() const { return failure_; }

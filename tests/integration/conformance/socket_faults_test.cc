@@ -13,6 +13,7 @@
 #include <cerrno>
 #include <chrono>
 #include <ctime>
+#include <optional>
 #include <string>
 #include <thread>
 #include <utility>
@@ -148,6 +149,36 @@ TEST_P(SocketFaults, ManyConnectionsAtOnceAreTakenInShares) {
     return std::ranges::all_of(a->sink.incoming,
                                [&](StreamId id) { return a->sink[id].peer_finished; });
   }));
+}
+
+// With a TCP transport, the ack that a deadline waits for lies on one of many connections.
+TEST_P(SocketFaults, AllStreamsAreReadBeforeADeadlineIsJudged) {
+  const auto a = node();
+  sockaddr_in address = loopback_address(a->at().port);
+  constexpr std::size_t count = 40;
+  std::vector<int> clients;
+  for (std::size_t i = 0; i < count; ++i) {
+    clients.push_back(::socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0));
+    ASSERT_EQ(::connect(clients.back(), reinterpret_cast<sockaddr*>(&address), sizeof address), 0);
+  }
+  ASSERT_TRUE(until([&] { return a->sink.incoming.size() == count; }));
+  loop->turn(milliseconds{1});
+  for (const int client : clients) ASSERT_EQ(::write(client, "x", 1), 1);
+  std::size_t received = 0;
+  std::optional<std::size_t> received_at_verdict;
+  std::size_t undrained = a->sink.undrained;
+  a->sink.bytes_came = [&](StreamId) { ++received; };
+  a->sink.turned = [&](TimePoint) {
+    const bool is_drained = std::exchange(undrained, a->sink.undrained) == a->sink.undrained;
+    if (is_drained && std::exchange(a->sink.deadline, never) != never) {
+      received_at_verdict = received;
+    }
+  };
+  a->sink.deadline = loop->now();
+  loop->reschedule(a->sink);
+  EXPECT_TRUE(until([&] { return received_at_verdict.has_value(); }));
+  EXPECT_EQ(received_at_verdict, count);
+  for (const int client : clients) ::close(client);
 }
 
 // Each of them has something under way when the next comes back to its port.
