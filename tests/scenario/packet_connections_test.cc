@@ -191,6 +191,25 @@ TEST_F(PacketConnections, ARestartBehindASilentProxyIsReachedAtOnce) {
   expect_delivery_within(500ms);
 }
 
+// With TLS, each attempt would take CPU time from hosts that are already short of it.
+TEST_F(PacketConnections, AnOverloadedMemberDoesNotRedialAllOthers) {
+  constexpr std::size_t members = 40;
+  start({.members = members, .configure = use_tcp});
+  expect_delivery_within(1s);
+  world->run_for(5s);
+  for (std::size_t member = 1; member < members; ++member) world->stall(member, 4500ms);
+  std::uint64_t most = 0;
+  for (int round = 0; round < 4; ++round) {
+    world->stall(0, 1s);
+    world->run_for(1s + 10ms);
+    for (std::size_t member = 1; member < members; ++member) world->send(0, member, "x");
+    world->run_for(10ms);
+    most = std::max(most, world->gauges(0).packet_connections);
+  }
+  EXPECT_LE(most, members + members / 4);
+  EXPECT_TRUE(world->until([&] { return world->settled(); }, 5s));
+}
+
 TEST_F(PacketConnections, APoolSmallerThanTheClusterLosesNothing) {
   start({.members = 30, .configure = use_tcp, .connections_max = 8});
   for (std::size_t round = 0; round < 10; ++round) {

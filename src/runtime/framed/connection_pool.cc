@@ -151,14 +151,15 @@ bool ConnectionPool::evict(TimePoint now, Need most) {
 void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
   if (now < route.dial_from) return;
   if (!route.dials.empty()) {
-    PacketConnection& newest = *route.dials.back();
+    const PacketConnection& newest = *route.dials.back();
     const bool is_connected = newest.state != ConnectionState::connecting;
     const Duration patience = is_connected ? redial_unanswered : redial_unconnected;
     if (now < std::min(route.redial_at, newest.began + patience)) return;
-    if (route.dials.size() > 1) reset(now, newest);
   }
   route.redial_at = never;
-  if (!make_room(now, Need::loses_packets)) {
+  const bool may_dial = pacer_.may_dial(now, connections_);
+  if (may_dial && route.dials.size() > 1) reset(now, *route.dials.back());
+  if (!may_dial || !make_room(now, Need::loses_packets)) {
     route.dial_from = now + redial_after_failure;
     return;
   }
@@ -173,6 +174,7 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
   if (prefers_udp()) connection.token = random_number(*context_.entropy) | 1U;
   expire_at(connection, now + settings_.connect_timeout);
   route.dials.push_back(&connection);
+  pacer_.on_dial(now, stream);
   link_.open(stream, {member, {}});
 }
 

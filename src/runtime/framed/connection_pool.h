@@ -21,6 +21,7 @@
 #include "base/endpoint_text.h"
 #include "base/reporter.h"
 #include "base/rng.h"
+#include "runtime/framed/dial_pacer.h"
 #include "runtime/framed/eviction.h"
 #include "runtime/framed/packet_connection.h"
 #include "runtime/framed/udp_trial.h"
@@ -66,6 +67,7 @@ class ConnectionPool {
   bool evict(TimePoint now, Need most = Need::loses_packets);
 
   void on_trial(TimePoint now, const UdpTrial& trial);
+  void on_lateness(TimePoint now, Duration lateness) { pacer_.on_lateness(now, lateness); }
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const {
     return unflushed_.empty() ? sweep_at_ : TimePoint::min();
@@ -109,6 +111,7 @@ class ConnectionPool {
   Link& link_;
   Reporter reporter_;
   Rng rng_;
+  DialPacer pacer_;
   const std::uint64_t clock_base_;
   Endpoint advertised_;
   EndpointText advertised_text_;

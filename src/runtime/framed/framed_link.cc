@@ -258,6 +258,7 @@ void FramedLink::on_descriptors_short(TimePoint now) noexcept {
 
 void FramedLink::on_turn(TimePoint now, bool drained) noexcept {
   now_ = now;
+  if (pool_ && now > due_) pool_->on_lateness(now, now - due_);
   if (pool_) pool_->on_deadline(now);
   sink().on_turn(now, drained);
   dial_wanted();

@@ -162,6 +162,10 @@ bool Responder::on_ack(TimePoint now, const wire::Ack& ack) {
 }
 
 void Responder::on_opened(const Exchange& exchange) {
+  // Without UDP the ping already uses TCP. Only a refusal would be news, and a handshake is costly.
+  if (context_.config.packet_transport != PacketTransport::udp) {
+    return exchanges_.reset(exchange.stream);
+  }
   exchanges_.send(exchange.stream, exchanges_.ping_for(exchange));
 }
 
