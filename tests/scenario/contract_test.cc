@@ -50,6 +50,10 @@ TEST(Contract, AQuestionThatAProxyIgnoresDoesNotDelayTheFallback) {
   expect_no_violation(565, Variant::fallback);
 }
 
+TEST(Contract, AQuestionThatWaitedForAPausedMemberDoesNotDelayTheFallback) {
+  expect_no_violation(296, Variant::fallback);
+}
+
 // Rare situations that the seeds above do not reach. A change to the generator must keep these
 // schedules, which the checksum of their description shows.
 struct RareSchedule {

@@ -12,6 +12,8 @@ constexpr Duration question_patience = std::chrono::seconds{2};
 // Each test has enough pings for a lossy path, and waits long enough for a congested one.
 constexpr Duration test_time_min = std::chrono::seconds{1};
 constexpr int test_pings = 32;
+// A longer round trip of the question is probably a pause or an outage that has just ended.
+constexpr Duration test_time_max = std::chrono::seconds{2};
 // If UDP has recently passed a test, the next doubt is probably due to packet loss too.
 constexpr Duration loss_memory = std::chrono::seconds{10};
 constexpr std::uint64_t is_test = 1;  // ProbePlan::owner_data
@@ -77,7 +79,7 @@ void StreamFallback::on_closed(TimePoint /*now*/, const Exchange& exchange, cons
 void StreamFallback::test_udp(TimePoint now, const IdentityRef& who, Duration round_trip) {
   if (std::ranges::count(tested_, who->endpoint()) > 0) return;
   tested_.push_back(who->endpoint());
-  const Duration timeout = std::max(test_time_min, round_trip);
+  const Duration timeout = std::clamp(round_trip, test_time_min, test_time_max);
   const Duration extra = now < passed_at_ + loss_memory ? test_time_min / 2 : Duration{0};
   probes_.start(now, *this, who,
                 {.timeout = timeout + extra,
