@@ -67,6 +67,7 @@ class Cluster:
         self.created = time.monotonic()
         command = [args.program, "member", "--patience", str(args.patience),
                    *(["--body", args.body] if args.body else []),
+                   *(["--wan", "1"] if args.wan else []),
                    *(["--tls", args.tls] if args.tls else [])]
         self.members = [Member(stack, command, "node-0")]
         for number in range(1, args.nodes):
@@ -195,6 +196,7 @@ def main() -> None:
     parser.add_argument("--idle", type=float, default=60, help="seconds of the idle window")
     parser.add_argument("--kill", type=int, default=2, help="crashes")
     parser.add_argument("--freeze", type=int, choices=(0, 1), default=1, help="frozen members")
+    parser.add_argument("--wan", type=int, choices=(0, 1), default=0, help="gossipod's wan profile")
     parser.add_argument("--tls", metavar="FOLDER",
                         help="use mutual TLS, with ca.pem, cert.pem and key.pem in this folder")
     parser.add_argument("--patience", type=float, default=180, help="seconds for each wait")

@@ -16,7 +16,7 @@ constexpr std::string_view usage =
     "cluster|pair|broadcast|load|reliable|decode|seal|packet|view|crowd|state|member\n"
     "               [--option value]...\n"
     "  all:      --body asio|io_uring --loops N --keys 0|1 --push-pull SECONDS --patience SECONDS\n"
-    "            --bonds N --tls CERTIFICATE_FOLDER\n"
+    "            --bonds N --wan 0|1 --tls CERTIFICATE_FOLDER\n"
     "  cluster:  --nodes N --at-once N --apart SECONDS --idle SECONDS --rejoin 0|1\n"
     "            --changes N --broadcasts N --joins N --kill N\n"
     "  pair:     --nodes N --at-once N --idle SECONDS (--loops is per process)\n"
@@ -34,11 +34,11 @@ constexpr std::string_view usage =
     "  crowd:    --members N --port PORT --seconds OF_A_FLOOD\n";
 
 constexpr std::array names{
-    "body",     "keys",       "push-pull",  "patience", "nodes",     "at-once",  "idle",
-    "rejoin",   "changes",    "broadcasts", "joins",    "kill",      "messages", "bytes",
-    "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",  "port",
-    "every",    "loops",      "apart",      "bonds",    "senders",   "rate",     "bandwidth",
-    "drain",    "state-keys", "receivers",  "name",     "tls",       "warm-up"};
+    "wan",       "body",     "keys",       "push-pull",  "patience", "nodes",     "at-once",
+    "idle",      "rejoin",   "changes",    "broadcasts", "joins",    "kill",      "messages",
+    "bytes",     "compress", "packet",     "seconds",    "crowd",    "exchanges", "members",
+    "port",      "every",    "loops",      "apart",      "bonds",    "senders",   "rate",
+    "bandwidth", "drain",    "state-keys", "receivers",  "name",     "tls",       "warm-up"};
 
 }  // namespace
 
@@ -90,6 +90,7 @@ ConfigBuilder Options::config(std::string_view name) const {
   if (count("keys", 0) > 0) builder.with_key("000102030405060708090a0b0c0d0e0f");
   if (given("bonds")) builder.with_bonds(static_cast<std::uint32_t>(count("bonds", 0)));
   if (count("compress", 1) == 0) builder.with_compression(false);
+  if (count("wan", 0) > 0) builder.with_network_type(NetworkType::wan);
   if (given("tls")) use_tls(builder, text("tls", ""));
   return builder;
 }
