@@ -54,6 +54,10 @@ TEST(Contract, AQuestionThatWaitedForAPausedMemberDoesNotDelayTheFallback) {
   expect_no_violation(296, Variant::fallback);
 }
 
+TEST(Contract, ARestartedMemberAtOnceFetchesTheMapOfOneThatPullsFromIt) {
+  expect_no_violation(259, Variant::migration);
+}
+
 // Rare situations that the seeds above do not reach. A change to the generator must keep these
 // schedules, which the checksum of their description shows.
 struct RareSchedule {

@@ -184,10 +184,13 @@ void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& pi
   if (!request) return context_.reporter.count(Counter::stream_drop_malformed);
   // The request also shows what this node lacks, unless it comes from a duplicate of a name.
   if (const auto sender = replicas_.find_peer(request->sender)) {
+    const bool is_first_contact = replicas_[*sender].support != Replica::Support::yes;
     for (const wire::PullEntry& entry : request->entries) {
       if (const auto member = table_.find_live(entry.owner)) announce(now, *member, entry.stamp);
     }
     on_capable(now, *sender);
+    // The sender's own stamp is first-hand, and a new reader cannot count on a push of it.
+    if (is_first_contact) puller_.want(now, *sender, greeting_delay);
   }
   const LargeBytes response = wire::encoded_bytes(server_.respond(now, *request));
   exchanges_.send(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
