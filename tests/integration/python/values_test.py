@@ -1,5 +1,6 @@
 """Conversion of options, keys, errors and constants between Python and the library."""
 
+import os
 import pickle
 import re
 from datetime import timedelta
@@ -49,7 +50,9 @@ def test_python_has_every_library_option() -> None:
     assert set(options.kinds()) - OWN_ARGUMENTS == set(named)
     types = {"text": (str, str | bytes), "number": (int,), "flag": (bool,), "time": (options.Time,)}
     for name, kind in options.kinds().items():
-        if name not in OWN_ARGUMENTS and kind != "choice":
+        if name.endswith("_file"):
+            assert (kind, named[name]) == ("text", str | bytes | os.PathLike[str]), name
+        elif name not in OWN_ARGUMENTS and kind != "choice":
             assert named[name] in types[kind], name
 
 
