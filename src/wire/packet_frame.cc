@@ -28,12 +28,15 @@ constexpr std::uint8_t sender_key = 3U << 3U | bytes_type;
 constexpr std::uint8_t payload_key = 4U << 3U | bytes_type;
 constexpr std::uint8_t sent_at_key = 15U << 3U | fixed64_type;
 
+void append_protobuf_varint(LargeBytes& out, std::uint8_t key, std::size_t value) {
+  out.push_back(key);
+  for (; value >= 0x80; value >>= 7U) out.push_back(static_cast<std::uint8_t>(value | 0x80U));
+  out.push_back(static_cast<std::uint8_t>(value));
+}
+
 void append_protobuf_bytes(LargeBytes& out, std::uint8_t key, Bytes value) {
   if (value.empty()) return;
-  out.push_back(key);
-  std::size_t size = value.size();
-  for (; size >= 0x80; size >>= 7U) out.push_back(static_cast<std::uint8_t>(size | 0x80U));
-  out.push_back(static_cast<std::uint8_t>(size));
+  append_protobuf_varint(out, key, value.size());
   append(out, value);
 }
 
@@ -93,7 +96,7 @@ void append_frame(LargeBytes& out, const PacketFrame& frame) {
   append(out, std::array<std::uint8_t, frame_length_bytes>{});
   append_protobuf_bytes(out, version_key, as_bytes(frame_version));
   if (frame.kind != PacketFrame::Kind::stream) {
-    append(out, std::array{kind_key, static_cast<std::uint8_t>(frame.kind)});
+    append_protobuf_varint(out, kind_key, static_cast<std::size_t>(frame.kind));
   }
   append_protobuf_bytes(out, sender_key, as_bytes(frame.sender));
   append_protobuf_bytes(out, payload_key, frame.payload);

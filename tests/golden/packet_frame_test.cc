@@ -79,6 +79,17 @@ TEST(PacketFrames, AreReadInPiecesOfEverySize) {
   }
 }
 
+TEST(PacketFrames, EveryKindIsReadAsItWasWritten) {
+  for (int kind = 0; kind <= 0xff; ++kind) {
+    const PacketFrame frame{.kind = static_cast<PacketFrame::Kind>(kind), .sender = "10.0.0.1:1"};
+    LargeBytes bytes;
+    append_frame(bytes, frame);
+    std::vector<golden::Json> frames;
+    ASSERT_EQ(read_in_pieces(bytes, bytes.size(), frames), FrameStatus::incomplete) << kind;
+    ASSERT_EQ(frames, std::vector<golden::Json>(1, fields_of_frame(frame)));
+  }
+}
+
 TEST(PacketFrames, MalformedOnesAreRejected) {
   const golden::Json file = golden::load("frames.json");
   ASSERT_FALSE(file["malformed"].empty());
