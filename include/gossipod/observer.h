@@ -63,7 +63,7 @@ struct Fact {
     // warning, limited: peer, reason. A push-pull failed or was rejected. Info if a member that is
     // not alive does not respond.
     push_pull_failed = 15,
-    // warning, limited: member. The member is reachable by TCP but not by UDP.
+    // warning, limited: member. The member answers a new TCP connection, but not packets.
     stream_fallback = 16,
     // debug: score. The local health score changed.
     health_changed = 17,

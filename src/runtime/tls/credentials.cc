@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -61,7 +62,24 @@ Result<void> add_crls(TlsTrust& trust, const std::string& path, const Certificat
   return {};
 }
 
+// The size of the handshake message that carries the chain (RFC 8446, section 4.4.2).
+std::size_t message_bytes(const Certificates& chain) {
+  constexpr std::size_t message_overhead = 4;
+  constexpr std::size_t entry_overhead = 5;
+  std::size_t bytes = message_overhead;
+  for (const auto& certificate : chain) {
+    bytes += entry_overhead + static_cast<std::size_t>(i2d_X509(certificate.get(), nullptr));
+  }
+  return bytes;
+}
+
 Result<void> use_identity(SSL_CTX& context, const TlsOptions& options, const Certificates& chain) {
+  if (const std::size_t bytes = message_bytes(chain); bytes > limits::tls_chain_bytes_max) {
+    return file_error("tls_cert_file", options.cert_file,
+                      "the certificates take " + std::to_string(bytes) +
+                          " bytes, but members accept at most " +
+                          std::to_string(limits::tls_chain_bytes_max));
+  }
   const auto key = read_private_key(options.key_file);
   if (!key) return file_error("tls_key_file", options.key_file, key.error().detail);
   if (X509_check_private_key(chain.front().get(), key->get()) != 1) {

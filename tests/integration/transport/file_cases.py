@@ -75,6 +75,8 @@ class Files(TransportCase):
             check("tls_key_file", "has a passphrase", content=locked)
         check("tls_crl_file", "no CA in tls_ca_file has signed",
               content=Authority(self.folder).write_crl().read_bytes())
+        many_names = [f"DNS:{'x' * 50}{number}.example" for number in range(600)]
+        check("tls_cert_file", "members accept at most 32768", self.ca.issue("a", many_names))
         check("tls_cert_file", "has expired", self.issue(period=EXPIRED))
         check("tls_cert_file", "is not yet valid", self.issue(period=NOT_YET_VALID))
         check("tls_cert_file", "usage clientAuth", self.issue(usages=["serverAuth"]))
