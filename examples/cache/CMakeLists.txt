@@ -6,7 +6,7 @@ project(cache LANGUAGES CXX)
 if(GOSSIPOD_REPOSITORY)
   include(FetchContent)
   FetchContent_Declare(gossipod GIT_REPOSITORY ${GOSSIPOD_REPOSITORY}
-    GIT_TAG f6c5dfb4751f8b94d98ec60fbe39f1f32be47fda)
+    GIT_TAG f0ae20a7411a3508651ddb2c9e07e2b40f935169)
   FetchContent_MakeAvailable(gossipod)
 else()
   find_package(gossipod 0.16 REQUIRED)
