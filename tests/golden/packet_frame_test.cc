@@ -56,7 +56,7 @@ TEST(PacketFrames, AreWrittenAsRecorded) {
       if (one.contains("sent_at")) frame.sent_at = one["sent_at"].get<std::uint64_t>();
       LargeBytes bytes;
       append_frame(bytes, frame);
-      EXPECT_EQ(golden::to_hex(bytes), one["hex"]) << one["name"];
+      EXPECT_EQ(golden::to_hex(bytes), one["hex"].get<std::string>()) << one["name"];
     }
   }
 }
