@@ -18,7 +18,8 @@ HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[2]
 VERSION_HEADER = "include/gossipod/version.h"
 SKIPPED = 77
-ABIDIFF_ERROR = 1  # a bit of the exit status
+ABIDIFF_ERROR = 1  # bits of the exit status
+ABIDIFF_INCOMPATIBLE = 8
 
 
 def run(*command, cwd=ROOT):
@@ -80,7 +81,8 @@ def incompatibilities(old, new, include=ROOT / "include"):
         ["abidiff", "--no-default-suppression", "--fail-no-debug-info", "--no-added-syms",
          "--leaf-changes-only", "--suppressions", HERE / "private.abignore", old, new],
         capture_output=True, text=True, check=False)
-    if done.returncode == 0:
+    # libabigail 2.2 sets this bit alone, without reporting a change, for a private class's vtable.
+    if done.returncode in (0, ABIDIFF_INCOMPATIBLE):
         return ""
     # Every unindented line after the summary starts an entry.
     summary, _, changes = done.stdout.partition("\n\n")

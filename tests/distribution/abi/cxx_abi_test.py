@@ -1,8 +1,10 @@
 """The C++ ABI check fails for each kind of break, and passes compatible changes."""
 
+import subprocess
 import tempfile
 import unittest
 from pathlib import Path
+from unittest import mock
 
 import cxx_abi
 
@@ -87,6 +89,13 @@ class CxxAbi(unittest.TestCase):
             entry = f"'struct std::{place}:113:1' changed:\n  type size hasn't changed\n"
             self.assertTrue(cxx_abi.is_false_positive(entry, {"node.h": "std::vector<int> a;"}))
             self.assertFalse(cxx_abi.is_false_positive(entry, {"node.h": f"std::{name} a;"}))
+
+    def test_the_incompatible_bit_counts_only_with_a_reported_change(self):
+        summary = "Leaf changes summary: 0 artifact changed (15 filtered out)\n\n"
+        for status in (1, 4, 8, 9, 12):
+            done = subprocess.CompletedProcess([], status, summary, "")
+            with self.subTest(status), mock.patch("subprocess.run", return_value=done):
+                self.assertEqual(status != 8, bool(cxx_abi.incompatibilities("old.so", "new.so")))
 
     def test_releases_are_the_commits_with_the_same_soname(self):
         def git(*words):
