@@ -20,6 +20,8 @@ std::string certificate_problem(long code, const std::string& server_name) {
   switch (code) {
     case X509_V_ERR_CERT_HAS_EXPIRED:
       return "the certificate has expired";
+    case X509_V_ERR_CERT_NOT_YET_VALID:
+      return "the certificate is not yet valid";
     case X509_V_ERR_HOSTNAME_MISMATCH:
     case X509_V_ERR_IP_ADDRESS_MISMATCH:
       return "the certificate is not valid for the name " + server_name;

@@ -142,7 +142,7 @@ class Handshakes(HttpsCase):
             (self.ca.issue("web", LOOPBACK, period=EXPIRED),
              FAILED + "the certificate has expired"),
             (self.ca.issue("web", LOOPBACK, period=NOT_YET_VALID),
-             FAILED + "certificate is not yet valid"))]
+             FAILED + "the certificate is not yet valid"))]
         self.expect(*cases, *(({"http": url, "tls_skip_verify": True}, OK) for url, _ in cases))
 
     def test_a_client_certificate_is_not_valid_for_a_server(self):
