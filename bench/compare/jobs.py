@@ -171,11 +171,14 @@ JOBS = [
                 **transports(members("{measure}", 50, TLS_PHASES))}, 470, FEW_PROCESSES, runs=1),
     Job("tls_fanout", transports("{fanout} broadcast --receivers 49 --warm-up 8 --seconds 3"), 26,
         "--receivers 4 --warm-up 0.2 --seconds 0.2"),
+]
+# Too expensive for every benchmark, so they run only if a filter selects them.
+EXTRA_JOBS = [
     Job("tls_500",
         {TLS: transports(members("{measure}", 500, "--wan 1 --changes 2 --kill 1"))[TLS]}, 800,
         FEW_PROCESSES, runs=1),
 ]
-BY_KEY = {job.key: job for job in JOBS}
+BY_KEY = {job.key: job for job in (*JOBS, *EXTRA_JOBS)}
 
 
 def minutes(jobs: Iterable[Job]) -> float:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any
 
 from compare.figures import Results
-from compare.jobs import JOBS, RUNS, Job
+from compare.jobs import BY_KEY, JOBS, RUNS, Job
 from compare.rows import HEADLINE_JOBS
 from compare.runner import complete, is_absent
 
@@ -29,7 +29,7 @@ def arguments(job: Job) -> dict[str, Any]:
 
 def create(about: dict[str, str], warning: str, results: Results, quick: bool = False) -> Record:
     record = {"about": about, "warning": warning, "quick": quick, "results": results,
-              "arguments": {job.key: arguments(job) for job in JOBS if job.key in results}}
+              "arguments": {key: arguments(job) for key, job in BY_KEY.items() if key in results}}
     return {**record, "checksum": checksum(record)}
 
 
@@ -64,7 +64,7 @@ def resumable(record: Record, about: dict[str, str], quick: bool) -> Results:
     # A program that was missing may have been installed since.
     return {job.key: {column: runs for column, runs in record["results"][job.key].items()
                       if not is_absent(runs)}
-            for job in JOBS if record["arguments"].get(job.key) == arguments(job)}
+            for job in BY_KEY.values() if record["arguments"].get(job.key) == arguments(job)}
 
 
 def check_complete(record: Record, jobs: Sequence[Job] = JOBS) -> None:

@@ -3,7 +3,7 @@
 import re
 from dataclasses import dataclass, replace
 
-from compare.jobs import BY_KEY, COLUMNS, JOBS, Job, base_column
+from compare.jobs import BY_KEY, COLUMNS, Job, base_column
 
 
 @dataclass(frozen=True)
@@ -157,6 +157,8 @@ TABLES = (
         Row("tls", "kill_all_s", "Crash detection (s)"),
         Row("tls", "change_ms_p99", "Update, p99 (ms)"),
         rate("tls_fanout", "Broadcasts per second"))),
+)
+EXTRA_TABLES = (  # of jobs.EXTRA_JOBS; they are not on the page
     Table("tls_500", "TLS, 500 processes", (
         Row("tls_500", "idle_cpu_ms", "Idle CPU (ms/s)"),
         Row("tls_500", "resident_mib", "Resident memory (MiB)"),
@@ -165,7 +167,7 @@ TABLES = (
 )
 
 # The sections that can be measured and written alone: the keys of their tables, by heading.
-SECTIONS = {"TLS": ("tls", "tls_500")}
+SECTIONS = {"TLS": ("tls",)}
 
 # The opening table of the page and the README. Their jobs need three complete runs in every column.
 HEADLINES = (
@@ -188,12 +190,12 @@ def section(heading: str) -> tuple[list[Job], list[Table]]:
 
 def jobs_of(tables: list[Table]) -> list[Job]:
     wanted = {row.job for table in tables for row in table.rows}
-    return [job for job in JOBS if job.key in wanted]
+    return [job for job in BY_KEY.values() if job.key in wanted]
 
 
 def chosen(pattern: re.Pattern[str]) -> tuple[list[Job], list[Table]]:
     """The rows whose key or title matches, and their jobs."""
     tables = [replace(table, rows=tuple(row for row in table.rows
                                         if pattern.search(row.key) or pattern.search(row.title)))
-              for table in TABLES]
+              for table in (*TABLES, *(EXTRA_TABLES if pattern.pattern else ()))]
     return jobs_of(tables), [table for table in tables if table.rows]

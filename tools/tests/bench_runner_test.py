@@ -18,17 +18,23 @@ from support.waiting import wait_until
 
 class Jobs(unittest.TestCase):
     def test_every_row_has_a_job_and_every_command_a_row(self):
-        shown = {(row.job, key) for table in rows.TABLES for row in table.rows
-                 for key in row.sources().values()}
-        self.assertEqual(shown, {(job.key, key) for job in jobs.JOBS for key in job.commands})
+        shown = {(row.job, key) for table in (*rows.TABLES, *rows.EXTRA_TABLES)
+                 for row in table.rows for key in row.sources().values()}
+        self.assertEqual(shown, {(job.key, key) for job in jobs.BY_KEY.values()
+                                 for key in job.commands})
 
     def test_every_program_is_known(self):
-        self.assertLessEqual(names_of(jobs.JOBS), Programs(Path("build")).paths.keys())
+        self.assertLessEqual(names_of([*jobs.BY_KEY.values()]),
+                             Programs(Path("build")).paths.keys())
 
     def test_the_filter_chooses_rows_and_only_their_jobs(self):
         wanted, tables = rows.chosen(re.compile("decode"))
         self.assertEqual([job.key for job in wanted], ["decode"])
         self.assertEqual([len(table.rows) for table in tables], [1])
+
+    def test_an_extra_job_runs_only_if_a_filter_selects_it(self):
+        self.assertEqual(rows.chosen(re.compile(""))[0], jobs.JOBS)
+        self.assertEqual(rows.chosen(re.compile("tls_500"))[0], jobs.EXTRA_JOBS)
 
     def test_memberlist_and_serf_get_the_same_options_as_gossipod(self):
         for job in jobs.JOBS:
@@ -37,8 +43,8 @@ class Jobs(unittest.TestCase):
                            for column, command in job.commands.items() if column != jobs.BARE}
                 self.assertEqual(len(options), 1, options)
 
-    def test_the_whole_benchmark_fits_into_105_minutes(self):
-        self.assertLessEqual(jobs.minutes(jobs.JOBS), 105)
+    def test_the_whole_benchmark_fits_into_100_minutes(self):
+        self.assertLessEqual(jobs.minutes(jobs.JOBS), 100)
 
     def test_headline_jobs_have_three_runs(self):
         self.assertGreaterEqual(min(jobs.BY_KEY[key].runs for key in rows.HEADLINE_JOBS), 3)
