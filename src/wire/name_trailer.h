@@ -9,8 +9,10 @@
 #include <gossipod/wire/message.h>
 
 #include <algorithm>
+#include <array>
 #include <cstddef>
 #include <cstdint>
+#include <span>
 #include <string_view>
 #include <vector>
 
@@ -76,11 +78,9 @@ struct NameTrailer {
   if (!end.ok()) return 0;
   if (head > 0) {
     std::ranges::copy_backward(out.first(size), out.first(head + size).end());
-    Writer begin{out};
-    begin.byte(compound).byte(parts);
-    if (parts > 0) {
-      begin.byte(static_cast<std::uint8_t>(size >> 8U)).byte(static_cast<std::uint8_t>(size));
-    }
+    const std::array header{compound, parts, static_cast<std::uint8_t>(size >> 8U),
+                            static_cast<std::uint8_t>(size)};
+    std::ranges::copy(std::span{header}.first(head), out.begin());
   }
   return head + size + end.size();
 }
