@@ -27,6 +27,7 @@ from typing import Any
 ROOT = Path(__file__).resolve().parent.parent
 REQUIREMENTS = ROOT / "bench" / "requirements.txt"
 VENV = ROOT / "build" / "plots" / "venv"
+PYTHON_NEEDED = (3, 15)  # the version for which the requirements are pinned
 
 # Color, marker and line of each series. They can be told apart without color vision.
 STYLES = (("#d55e00", "s", "--"), ("#0072b2", "o", "-"), ("#009e73", "^", ":"))
@@ -45,6 +46,8 @@ def install() -> None:
     installed = VENV / "requirements.txt"
     if installed.is_file() and installed.read_bytes() == REQUIREMENTS.read_bytes():
         return
+    if sys.version_info < PYTHON_NEEDED:
+        sys.exit("plot.py: needs Python {}.{} or later as python3 on PATH".format(*PYTHON_NEEDED))
     print(f"installing matplotlib into {VENV}", file=sys.stderr)
     try:
         venv.create(VENV, clear=True, with_pip=True)

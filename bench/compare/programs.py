@@ -19,7 +19,7 @@ sys.path.append(str(BENCH.parent / "tests"))
 from support.certificates import Authority  # noqa: E402
 
 MANIFEST = BENCH / "chitchat" / "Cargo.toml"
-GO_NEEDED, GO_FOR_ALERTMANAGER = "1.25", "1.26"
+GO_NEEDED = "1.27"
 TARGETS = {"measure": "measure", "fanout": "fanout", "agent": "gossipod_command"}  # of CMake
 
 
@@ -43,9 +43,9 @@ def build(*command: str | Path, cwd: Path = BENCH, **environment: str) -> str:
     return "build failed" if done.returncode else ""
 
 
-def build_peer(program: Path, go_needed: str, *flags: str) -> str:
-    if version_in(about.first_line("go", "env", "GOVERSION")) < version_in(go_needed):
-        return f"needs Go {go_needed}"
+def build_peer(program: Path, *flags: str) -> str:
+    if version_in(about.first_line("go", "env", "GOVERSION")) < version_in(GO_NEEDED):
+        return f"needs Go {GO_NEEDED}"
     return build("go", "build", *flags, "-o", program, ".", cwd=BENCH / "peer",
                  GOTOOLCHAIN="local", GOFLAGS="-buildvcs=false")
 
@@ -88,7 +88,7 @@ class Programs:
 
     def build_memberlist(self) -> str:
         program = self.paths["memberlist"]
-        if reason := build_peer(program, GO_NEEDED):
+        if reason := build_peer(program):
             return reason
         versions = json.loads(about.first_line(str(program), "version"))
         self.versions["memberlist"] = (f"{versions['memberlist']}, built with {versions['go']}; "
@@ -97,8 +97,7 @@ class Programs:
 
     def build_alertmanager(self) -> str:
         program = self.paths["alertmanager"]
-        if reason := build_peer(program, GO_FOR_ALERTMANAGER, "-tags=alertmanager",
-                                "-modfile=alertmanager.mod"):
+        if reason := build_peer(program, "-tags=alertmanager"):
             return reason
         versions = json.loads(about.first_line(str(program), "version"))
         self.versions[ALERTMANAGER] = versions["alertmanager"]

@@ -1,8 +1,7 @@
 //go:build alertmanager
 
-// Build with "-tags alertmanager -modfile alertmanager.mod". A separate program and module file
-// keep Alertmanager's dependencies out of the measurements of plain memberlist. Remove this file
-// temporarily to run "go mod tidy" on go.mod, because that command ignores build tags.
+// Build with "-tags alertmanager". A separate program keeps Alertmanager's dependencies out of the
+// measurements of plain memberlist.
 
 package main
 

@@ -236,6 +236,22 @@ class Install(unittest.TestCase):
             run(ARGS.compiler, "-std=c++20", "-Wall", "-Wextra", *WERROR, "-fsyntax-only", "-x",
                 "c++", "-include", header, f"-I{include}", "/dev/null")
 
+    def test_headers_compile_in_the_newest_standards(self):
+        """Each compiler checks the standards that it knows."""
+        include = self.tree / "include"
+        headers = [header for header in sorted(include.rglob("*.h")) if header.name != "spdlog.h"]
+        c_header = [include / "gossipod" / "c.h"]
+        checked = []
+        for language, standard, files in (("c", "c2x", c_header), ("c++", "c++2b", headers),
+                                          ("c++", "c++26", headers)):
+            command = [ARGS.compiler, "-x", language, f"-std={standard}", "-fsyntax-only",
+                       "/dev/null"]
+            if subprocess.run(command, capture_output=True, check=False).returncode == 0:
+                run(*command, "-Wall", "-Wextra", *WERROR, f"-I{include}",
+                    *(word for header in files for word in ("-include", header)))
+                checked.append(standard)
+        self.assertLessEqual({"c2x", "c++2b"}, set(checked))
+
 
 def main():
     parser = argparse.ArgumentParser()

@@ -1,6 +1,6 @@
 module gossipod/rpc/go_client
 
-go 1.26.0
+go 1.27.0
 
 require github.com/hashicorp/serf v0.11.0
 
