@@ -14,6 +14,9 @@ from conftest import PATIENCE
 from gossipod import Failed, Left, Message, sync
 from support import steady_ports
 
+# Not print(flush=True): since 3.14, Python does not handle a signal that arrives during a call with
+# keyword arguments until the next call has returned.
+READY_AND_ASLEEP = r"import os, time; os.write(1, b'\n'); time.sleep(999)"
 SERVICES = {
     "sync": """
 with gossipod.sync.Node("bert", **options) as node:
@@ -30,8 +33,12 @@ asyncio.run(main())
 }
 SERVICES["own loop"] = SERVICES["asyncio"].replace(
     "asyncio.run", "asyncio.new_event_loop().run_until_complete")
-SERVICES["blocked loop"] = SERVICES["asyncio"].replace(
-    "async for _ in node.events(): pass", "import time; time.sleep(999)")
+SERVICES["blocked loop"] = f"""
+async def main():
+    async with gossipod.Node("bert", **options):
+        {READY_AND_ASLEEP}
+asyncio.run(main())
+"""
 SERVICES["no with block"] = """
 def main():
     node = gossipod.sync.Node("bert", **options)
@@ -55,13 +62,11 @@ child = multiprocessing.get_context("fork").Process(target=unblocked, args=[main
 child.start()
 unblocked(child.join)
 """
-IGNORES_EXIT = """
-import time
+IGNORES_EXIT = f"""
 with gossipod.sync.Node("bert", **options):
     while True:
         try:
-            print(flush=True)
-            time.sleep(999)
+            {READY_AND_ASLEEP}
         except SystemExit: pass
 """
 
@@ -122,9 +127,12 @@ def test_sigterm_is_a_leave(style: str, options: dict[str, Any]) -> None:
         with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE) as bert:
             assert bert.stdout is not None
-            bert.stdout.readline()
-            bert.send_signal(signal.SIGTERM)
-            assert b"Traceback" not in bert.communicate(timeout=PATIENCE)[1]
+            try:
+                bert.stdout.readline()
+                bert.send_signal(signal.SIGTERM)
+                assert b"Traceback" not in bert.communicate(timeout=PATIENCE)[1]
+            finally:
+                bert.kill()
         assert bert.returncode == 0
         assert isinstance(first(anna, Left | Failed), Left)
 
@@ -148,14 +156,13 @@ def test_a_later_sigterm_ends_a_program_that_lost_the_first(options: dict[str, A
 def test_a_slow_leave_does_not_delay_the_other_nodes(options: dict[str, Any]) -> None:
     with sync.Serf("anna", **options) as anna:
         program = f"""
-import gossipod, time
+import gossipod
 gossipod.exit_on_sigterm()
 nodes = [gossipod.sync.Serf(name, leave_propagate_delay=600, **{options!r}) for name in "bc"]
 for node in nodes:
     node.start()
     node.join({anna.address!r})
-print(flush=True)
-time.sleep(999)"""
+{READY_AND_ASLEEP}"""
         with subprocess.Popen([sys.executable, "-c", program], stdout=subprocess.PIPE) as others:
             assert others.stdout is not None
             try:

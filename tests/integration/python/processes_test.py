@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 import traceback
+import warnings
 from collections.abc import Callable
 from pathlib import Path
 from typing import Any
@@ -23,7 +24,9 @@ Options = dict[str, Any]
 
 def in_child(do: Callable[[], None]) -> None:
     """Runs `do` in a forked child."""
-    child = os.fork()
+    with warnings.catch_warnings():  # Python warns about every fork of a process with threads
+        warnings.filterwarnings("ignore", ".*fork", DeprecationWarning)
+        child = os.fork()
     if child == 0:
         try:
             do()
