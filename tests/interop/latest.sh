@@ -13,7 +13,7 @@ export GOTOOLCHAIN=local GOFLAGS=-buildvcs=false
 here=$(go env GOVERSION 2>/dev/null | sed 's/^go//' || true)
 if [ "$(printf '%s\n' "$go_needed" "${here:-0}" | sort -V | head -n 1)" != "$go_needed" ]; then
   {
-    echo "The tests with the newest memberlist and Serf need Go $go_needed or later, and here is ${here:-none}."
+    echo "The tests of the newest peers need Go $go_needed or later, and here is ${here:-none}."
     echo "Install one from https://go.dev/dl, and put its bin folder first on PATH."
   } >&2
   exit 1
