@@ -168,12 +168,12 @@ node.start()
 @pytest.mark.parametrize("rest", ["", "del node", "sys.exit(0)"])
 def test_an_unstopped_node_warns_in_dev_mode(kind: str, rest: str) -> None:
     program = PROGRAM.format(kind=kind, rest=rest)
-    for mode, warnings in (([], 0), (["-X", "dev"], 1)):
+    for mode, expected in (([], 0), (["-X", "dev"], 1)):
         done = subprocess.run([sys.executable, *mode, "-c", program], capture_output=True,
                               text=True, timeout=PATIENCE, check=False)
         assert done.returncode == 0, done.stderr
-        assert done.stderr.count("ResourceWarning: <Node anna> was never stopped") == warnings
-        assert warnings or not done.stderr
+        assert done.stderr.count("ResourceWarning: <Node anna> was never stopped") == expected
+        assert expected or not done.stderr
 
 
 def test_a_missing_library_is_reported() -> None:
