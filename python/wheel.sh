@@ -27,6 +27,8 @@ rm -rf "$sources"
 mkdir -p "$sources"
 tar -xzf "$made"/*.tar.gz --strip-components=1 -C "$sources"
 export CMAKE_BUILD_PARALLEL_LEVEL=${JOBS:-$(nproc)}
+# The C++ runtime of a recent compiler is newer than any that a manylinux wheel may depend on.
+export LDFLAGS="${LDFLAGS:-} -static-libstdc++"
 quietly python -m build --no-isolation --wheel --outdir "$made" "$sources"
 quietly auditwheel repair --strip --wheel-dir "$made/repaired" "$made"/*.whl
 

@@ -20,6 +20,9 @@ if command -v ccache >/dev/null; then
   if [ -f "$settings" ]; then export CCACHE_CONFIGPATH=$settings; fi
 fi
 
+# Packages can depend only on the runtime of Debian's own compiler, not on one installed elsewhere.
+export PATH=/usr/sbin:/usr/bin:/sbin:/bin:$PATH
+
 started=$SECONDS
 if ! (cd "$tree" && dpkg-buildpackage --build=binary --no-sign --jobs="${JOBS:-$(nproc)}") \
   >"$log" 2>&1; then
