@@ -210,7 +210,7 @@ struct Config {
   std::string tls_cert_file;
   std::string tls_key_file;
   std::string tls_crl_file;
-  // A DNS name, IP address or URI that every certificate must have. Empty: the CA alone decides.
+  // Required. Comma-separated names or patterns; each certificate must match one. "*" admits all.
   std::string tls_server_name;
 
   // --- Resources

@@ -76,7 +76,7 @@ class Options(TypedDict, total=False):
     tls_cert_file: str | bytes | os.PathLike[str]
     tls_key_file: str | bytes | os.PathLike[str]
     tls_crl_file: str | bytes | os.PathLike[str]
-    tls_server_name: str | bytes
+    tls_server_name: str | bytes | list[str] | tuple[str, ...]
 
     # Network protocol
     label: str | bytes
@@ -178,6 +178,8 @@ def apply(config: Any, name: str, value: object, *, serf: bool = False) -> None:
     option = _library.encoded(name)
     set_text = lib.gossipod_config_set_serf if serf else lib.gossipod_config_set
     set_number = lib.gossipod_config_set_serf_number if serf else lib.gossipod_config_set_number
+    if name == "tls_server_name" and isinstance(value, list | tuple):
+        value = ",".join(value)
     if isinstance(value, os.PathLike):
         value = os.fsencode(value)
     if isinstance(value, str | bytes):

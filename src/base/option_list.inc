@@ -126,8 +126,8 @@ OPTION(tls_key_file, transport, bytes_up_to(limits::path_bytes_max),
 OPTION(tls_crl_file, transport, bytes_up_to(limits::path_bytes_max),
        "PEM file with certificate revocation lists")
 OPTION(tls_server_name, transport, bytes_up_to(limits::tls_name_bytes_max),
-       "DNS name, IP address or URI that every member's certificate must have. Without it, every "
-       "certificate of the CAs is admitted")
+       "Required with TLS: DNS names, IP addresses, URIs or patterns with commas, one of which a "
+       "member's certificate must have; * alone admits every certificate of the CAs")
 
 OPTION(label, network, bytes_up_to(limits::label_bytes_max),
        "Cluster label. Traffic with a different label is dropped")

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "base/text.h"
+#include "base/tls_names.h"
 
 namespace gossipod {
 
@@ -45,10 +46,7 @@ Result<void> check_tls_options(const Config& config) {
           "must be tls, or accept_transports must list tls, because " + option.name + " is set"};
     }
   }
-  // OpenSSL would match a leading dot with every name below it.
-  if (config.tls_server_name.starts_with('.')) {
-    return Error{Errc::invalid_config, "tls_server_name", "must not begin with a dot"};
-  }
+  if (uses_tls) return check_tls_names(config.tls_server_name);
   return {};
 }
 

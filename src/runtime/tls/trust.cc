@@ -8,6 +8,9 @@
 #include <string_view>
 #include <utility>
 
+#include "base/text.h"
+#include "base/tls_names.h"
+
 namespace gossipod::runtime {
 namespace {
 
@@ -38,26 +41,40 @@ WallSeconds expiry_of(const X509& certificate) {
          chrono::seconds{time.tm_sec};
 }
 
-bool has_uri(X509& certificate, std::string_view uri) {
+// `wanted` is GEN_DNS or GEN_URI.
+bool has_alternative_name(X509& certificate, int wanted, std::string_view entry) {
   auto* const names = static_cast<GENERAL_NAMES*>(
       X509_get_ext_d2i(&certificate, NID_subject_alt_name, nullptr, nullptr));
   bool found = false;
   for (int i = 0; i < sk_GENERAL_NAME_num(names); ++i) {
     int type = 0;
     const void* const value = GENERAL_NAME_get0_value(sk_GENERAL_NAME_value(names, i), &type);
-    if (type != GEN_URI) continue;
+    if (type != wanted) continue;
     const auto* const text = static_cast<const ASN1_STRING*>(value);
     const auto size = static_cast<std::size_t>(ASN1_STRING_length(text));
-    found = found || as_text({ASN1_STRING_get0_data(text), size}) == uri;
+    found = found || matches_tls_name(entry, as_text({ASN1_STRING_get0_data(text), size}));
   }
   GENERAL_NAMES_free(names);
   return found;
 }
 
+bool has_name(X509& certificate, std::string_view entry) {
+  const TlsNameKind kind = tls_name_kind(entry);
+  if (kind == TlsNameKind::any) return true;
+  if (kind == TlsNameKind::uri) return has_alternative_name(certificate, GEN_URI, entry);
+  if (const auto ip = Endpoint::from_ip(entry, 0)) {
+    return X509_check_ip(&certificate, ip->address().data(), ip->address().size(), 0) == 1;
+  }
+  if (entry.starts_with('*')) return has_alternative_name(certificate, GEN_DNS, entry);
+  constexpr unsigned flags =
+      X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS;
+  return X509_check_host(&certificate, entry.data(), entry.size(), flags, nullptr) == 1;
+}
+
 }  // namespace
 
-TlsTrust::TlsTrust(std::string name, int security_level)
-    : name_{std::move(name)}, store_{X509_STORE_new()} {
+TlsTrust::TlsTrust(std::string names, int security_level)
+    : names_{std::move(names)}, store_{X509_STORE_new()} {
   if (!store_) return;
   // An intermediate CA is a sufficient anchor, as in Go.
   X509_STORE_set_flags(store_.get(), X509_V_FLAG_PARTIAL_CHAIN);
@@ -86,19 +103,11 @@ bool TlsTrust::is_revoked(X509& certificate) const {
 }
 
 std::string TlsTrust::dns_name() const {
-  const bool is_other = name_.find(':') != std::string::npos || Endpoint::from_ip(name_, 0);
-  return is_other ? std::string{} : name_;
-}
-
-bool TlsTrust::has_name(X509& certificate) const {
-  if (name_.empty()) return true;
-  if (const auto ip = Endpoint::from_ip(name_, 0)) {
-    return X509_check_ip(&certificate, ip->address().data(), ip->address().size(), 0) == 1;
+  for (const std::string_view entry : list_items(names_)) {
+    if (tls_name_kind(entry) == TlsNameKind::dns && !entry.starts_with('*'))
+      return std::string{entry};
   }
-  if (dns_name().empty()) return has_uri(certificate, name_);
-  constexpr unsigned flags =
-      X509_CHECK_FLAG_NEVER_CHECK_SUBJECT | X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS;
-  return X509_check_host(&certificate, name_.data(), name_.size(), flags, nullptr) == 1;
+  return {};
 }
 
 TlsVerdict TlsTrust::verify(X509& certificate, STACK_OF(X509) * others, TlsRole holder) const {
@@ -113,9 +122,10 @@ TlsVerdict TlsTrust::verify(X509& certificate, STACK_OF(X509) * others, TlsRole 
     const int error = std::max(X509_STORE_CTX_get_error(check.get()), X509_V_ERR_UNSPECIFIED);
     return {error, cause_of(error, X509_STORE_CTX_get_error_depth(check.get()) > 0, holder)};
   }
-  if (!has_name(certificate)) {
+  if (std::ranges::none_of(list_items(names_),
+                           [&](std::string_view entry) { return has_name(certificate, entry); })) {
     return {X509_V_ERR_HOSTNAME_MISMATCH,
-            "has the wrong name: its subject alternative names lack " + name_};
+            "has the wrong name: its subject alternative names lack " + names_};
   }
   TlsVerdict verdict;
   const STACK_OF(X509)* const chain = X509_STORE_CTX_get0_chain(check.get());

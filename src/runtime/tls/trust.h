@@ -25,8 +25,8 @@ struct TlsVerdict {
 
 class TlsTrust {
  public:
-  // `name` may be empty. Keys and signatures must reach OpenSSL's `security_level`.
-  TlsTrust(std::string name, int security_level);
+  // `names` is tls_server_name. Keys and signatures must reach OpenSSL's `security_level`.
+  TlsTrust(std::string names, int security_level);
 
   [[nodiscard]] bool add(X509& authority);
   // The list applies to the certificates that `signer` has issued.
@@ -34,7 +34,7 @@ class TlsTrust {
 
   // `others` may complete the chain, and may be null.
   [[nodiscard]] TlsVerdict verify(X509& certificate, STACK_OF(X509) * others, TlsRole holder) const;
-  // Empty unless the name is a DNS name.
+  // The first DNS name that is not a pattern, if any.
   [[nodiscard]] std::string dns_name() const;
 
  private:
@@ -44,9 +44,8 @@ class TlsTrust {
   };
 
   [[nodiscard]] bool is_revoked(X509& certificate) const;
-  [[nodiscard]] bool has_name(X509& certificate) const;
 
-  std::string name_;
+  std::string names_;
   OpenSslPointer<X509_STORE> store_;
   std::vector<RevocationList> lists_;
 };

@@ -385,7 +385,8 @@ void set_transport(Builder& builder, const Json& options) {
     builder.with_accept_transports(options.value("accept_transports", ""))
         .with_tls_ca_file(options.value("tls_ca_file", ""))
         .with_tls_cert_file(options.value("tls_cert_file", ""))
-        .with_tls_key_file(options.value("tls_key_file", ""));
+        .with_tls_key_file(options.value("tls_key_file", ""))
+        .with_tls_server_name(options.value("tls_server_name", ""));
   }
 }
 

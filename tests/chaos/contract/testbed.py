@@ -51,6 +51,7 @@ class Testbed:
             authority = Authority(self._cleanup.enter_context(tempfile.TemporaryDirectory()))
             issued = authority.issue("member", ["DNS:cluster.example"])
             self._tls_files = {"tls_ca_file": str(authority.cert),
+                               "tls_server_name": "cluster.example",
                                "tls_cert_file": str(issued.cert), "tls_key_file": str(issued.key)}
 
     def _transport_settings(self):

@@ -29,6 +29,7 @@ int main() {
   Config secure = config(Body::automatic);
   secure.packet_transport = PacketTransport::tls;
   secure.tls_ca_file = secure.tls_cert_file = secure.tls_key_file = "member.pem";
+  secure.tls_server_name = "*";
   if (const auto tls = Gossipod::start(secure); tls || tls.error().code != Errc::unsupported) {
     std::printf("asked for TLS: %s\n", tls ? "runs" : to_string(tls.error()).c_str());
     return 1;

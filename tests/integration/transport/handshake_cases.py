@@ -38,7 +38,7 @@ class Admission(TransportCase):
         a, b, c = (self.node(member, self.tls_options(member, self.ca.issue(member, names)),
                              tls_server_name=required)
                    for member, names, required in (("a", sans, name), ("b", sans, name),
-                                                   ("c", other_sans, "")))
+                                                   ("c", other_sans, "*")))
         self.join(a, b)
         self.assert_delivers(a, b)
         self.assertIn("wrong name", c.join(a)["error"])
@@ -56,11 +56,29 @@ class Admission(TransportCase):
         uri = "spiffe://example/gossip"
         self.check_name(uri, [f"URI:{uri}"], [f"URI:{uri}/other"])
 
+    def test_a_dns_pattern(self):
+        self.check_name(f"*.{NAME}", [f"DNS:a.{NAME}"],
+                        [f"DNS:{NAME}", f"DNS:a.b.{NAME}", f"DNS:a{NAME}", f"URI:a.{NAME}"])
+
+    def test_a_uri_pattern(self):
+        self.check_name("spiffe://corp/db/*", ["URI:spiffe://corp/db/east/1"],
+                        ["URI:spiffe://corp/db", "URI:spiffe://corp/dbx/1"])
+
+    def test_a_list(self):
+        names = f"127.0.0.9, *.{NAME},spiffe://corp/db"
+        a, b, c, printer = (
+            self.node(member, self.tls_options(member, self.ca.issue(member, [san])),
+                      tls_server_name="*" if member == "printer" else names)
+            for member, san in (("a", "IP:127.0.0.9"), ("b", f"DNS:b.{NAME}"),
+                                ("c", "URI:spiffe://corp/db"), ("printer", "DNS:printer.example")))
+        self.join(a, b, c)
+        self.assertIn("wrong name", printer.join(a)["error"])
+
     def test_an_ip_address(self):
         self.check_name("127.0.0.9", ["IP:127.0.0.9"], ["IP:127.0.0.1", "DNS:127.0.0.9"])
 
     def test_the_common_name_does_not_count(self):
-        nameless = self.node("b", self.tls_options("b", self.ca.issue(NAME)), tls_server_name="")
+        nameless = self.node("b", self.tls_options("b", self.ca.issue(NAME)), tls_server_name="*")
         self.assertIn("wrong name", nameless.join(self.node("a"))["error"])
 
     def test_intermediate_cas(self):
@@ -100,7 +118,7 @@ class Rejection(TransportCase):
 
     def test_a_wrong_name(self):
         options = self.tls_options("b", self.ca.issue("b", ["DNS:other.example"]))
-        self.check_rejection(self.node("a"), self.node("b", options, tls_server_name=""),
+        self.check_rejection(self.node("a"), self.node("b", options, tls_server_name="*"),
                              f"has the wrong name: its subject alternative names lack {NAME}",
                              "wrong name")
 

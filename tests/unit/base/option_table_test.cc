@@ -14,7 +14,10 @@ std::string applied(const Option& option, const Value& value) {
   const auto set = option.set(builder.with_name("a"), value);
   if (!set) return to_string(set.error());
   if (value == Value{"tls"})
-    builder.with_tls_ca_file("a").with_tls_cert_file("b").with_tls_key_file("c");
+    builder.with_tls_ca_file("a")
+        .with_tls_cert_file("b")
+        .with_tls_key_file("c")
+        .with_tls_server_name("d");
   const auto config = builder.build();
   return config ? option.show(*config) : to_string(config.error());
 }
