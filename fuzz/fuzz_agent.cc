@@ -5,6 +5,7 @@
 #include <gossipod/bytes.h>
 
 #include "app/agent/config/config_file.h"
+#include "app/agent/config/key_store.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/state_files.h"
 #include "app/agent/mdns/mdns_service.h"
@@ -13,6 +14,7 @@
 #include "app/services/drain_message.h"
 #include "app/services/service_tag.h"
 #include "app/text/secrets.h"
+#include "base/key_text.h"
 
 namespace {
 
@@ -31,6 +33,8 @@ bool accepted(const Result<T>& result) {
 }
 
 void read_as_files(std::string_view bytes) {
+  if (const auto keys = keys_of_keyring_file(bytes))
+    GOSSIPOD_ASSERT(*keys_of_keyring_file(keyring_file_text(*keys)) == *keys);
   const auto json = parse_json(bytes, "f");
   if (!accepted(json)) return;
   Settings settings;
@@ -43,6 +47,7 @@ void read_as_files(std::string_view bytes) {
     GOSSIPOD_ASSERT(*tags_of(*parse_json(json_text(*tags), "f"), "f") == *tags);
   }
   accepted(maintenance_of(*json, "f"));
+  accepted(stored_keys_of(*json, "f"));
 }
 
 void read_as_services(std::string_view text) {

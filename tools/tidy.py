@@ -80,10 +80,12 @@ PUBLIC_LAYER = {
 # These folders meet the library as a user does; the exceptions are theirs by design.
 PUBLIC_ONLY = {
     "src/capi": ["capi/", "base/endpoint_text.h", "base/key_text.h", "base/option_table.h",
-                 "base/secret.h", "base/value_text.h", "runtime/posix/ready_flag.h"],
+                 "base/secret.h", "base/value_text.h", "runtime/posix/keyring_file.h",
+                 "runtime/posix/ready_flag.h"],
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/source.h", "base/utf8.h", "base/value_text.h",
                 "serf/machine.h", "serf/messages.h",
+                "runtime/posix/keyring_file.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h", "cluster/events/serf_queue.h",
                 "runtime/sockets/address.h", "runtime/sockets/routes.h",
@@ -95,7 +97,7 @@ PUBLIC_ONLY = {
 
 # Who may include what is not ours: the beginning of the include, the files that may.
 THIRD_PARTY = {
-    "openssl/": ("src/envelope/cipher.", "src/runtime/tls/", "src/app/agent/api/keys.cc",
+    "openssl/": ("src/envelope/cipher.", "src/runtime/tls/", "src/app/agent/config/key_store.cc",
                  "src/app/checks/", "tests/"),
     "zlib.h": ("src/envelope/",),
     "zmq.h": ("bench/fanout/zeromq_transport.cc",),

@@ -2,11 +2,8 @@
 functions that prepare the operations that each waits for in its own way.
 """
 
-import json
-import os
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
-from pathlib import Path
 from typing import Any, TypeAlias, TypeGuard, Unpack, get_args
 
 from gossipod import _event_runs, _library, _serf_values, options
@@ -45,8 +42,6 @@ class SerfCore(Core[SerfEvent]):
             raise TypeError("a Serf member has no option 'metadata': use tags")
         self._pending: deque[SerfEvent] = deque()
         own = options.kinds(serf=True)
-        if path := more.get("keyring_path"):
-            keys = _stored_keys(path) or keys
         shared = {option: value for option, value in more.items() if option not in own}
         self._configure(name, bind, seeds, keys, shared)
         for option, value in more.items():
@@ -57,6 +52,7 @@ class SerfCore(Core[SerfEvent]):
         for key, text in _serf_values.encoded_tags({} if tags is None else tags):
             check(lib.gossipod_config_set_tag(self._config, key, len(key), text, len(text), error),
                   error)
+        check(lib.gossipod_config_check(self._config, error), error)
 
     def members(self, *, everyone: bool = False) -> dict[str, SerfMember]:
         """The alive members by name. `everyone` adds those that are leaving, left or failed."""
@@ -131,21 +127,6 @@ def _is_reported(plain: Event) -> TypeGuard[SerfEvent]:
         return True
     assert isinstance(plain, Missed | Isolated | Reconnected)
     return not (isinstance(plain, Missed) and plain.sender)  # Serf's queue reports it by name
-
-
-def _stored_keys(path: str | os.PathLike[str]) -> list[str]:
-    """Reads a keyring file. Returns no keys if it does not exist."""
-    try:
-        keys = json.loads(Path(path).read_bytes())
-        if not isinstance(keys, list) or not keys or not all(isinstance(k, str) for k in keys):
-            raise ValueError("expected a JSON list of base64 keys")
-        for key in keys:
-            c_key(key)
-    except FileNotFoundError:
-        return []
-    except (OSError, ValueError) as error:
-        raise ConfigError(f"cannot read {os.fspath(path)}: {error}", "keyring_path") from error
-    return keys
 
 
 # --- Operations

@@ -1,5 +1,7 @@
 #include "base/key_text.h"
 
+#include <algorithm>
+#include <iterator>
 #include <optional>
 #include <string>
 #include <utility>
@@ -35,6 +37,43 @@ bool has_spare_bits(std::string_view base64) {
   const std::size_t padding_at = base64.find('=');
   if (padding_at == 0 || padding_at == std::string_view::npos) return false;
   return base64_digit(base64[padding_at - 1]) % (base64.ends_with("==") ? 16 : 4) != 0;
+}
+
+// Removes `mark` and the whitespace around it from the start of `text`.
+bool skip_json_mark(std::string_view& text, char mark) {
+  text = trimmed(text);
+  if (!text.starts_with(mark)) return false;
+  text.remove_prefix(1);
+  return true;
+}
+
+// Some JSON encoders escape the "/" or the "+" of base64.
+Result<Key> key_from_json_string(std::string_view escaped) {
+  std::string text;
+  text.reserve(escaped.size());
+  while (!escaped.empty()) {
+    text += take_until(escaped, '\\');
+    if (!escaped.starts_with('u')) continue;
+    text += parse_number<char>(escaped.substr(1, 4), 16).value_or('?');
+    escaped.remove_prefix(std::min<std::size_t>(5, escaped.size()));
+  }
+  auto key = key_from_text(text, KeySyntax::base64);
+  wipe(text);
+  return key;
+}
+
+Result<std::vector<Key>> keys_of_json_list(std::string_view text) {
+  const Error malformed{Errc::invalid_config, {}, "expected a JSON list of base64 keys"};
+  if (!skip_json_mark(text, '[')) return malformed;
+  std::vector<Key> keys;
+  do {
+    if (!skip_json_mark(text, '"')) return malformed;
+    auto key = key_from_json_string(take_until(text, '"'));
+    if (!key) return key.error();
+    if (std::ranges::count(keys, *key) == 0) keys.push_back(*std::move(key));
+  } while (skip_json_mark(text, ','));
+  if (trimmed(text) != "]") return malformed;
+  return keys;
 }
 
 }  // namespace
@@ -124,6 +163,17 @@ std::string keyring_file_text(std::span<const Key> keys) {
   }
   file += "\n]";
   return file;
+}
+
+Result<std::vector<Key>> keys_of_keyring_file(std::string_view bytes) {
+  // The content is ASCII, so encodings differ only in a byte-order mark and in zero bytes.
+  bytes.remove_prefix(std::min(bytes.find_first_not_of("\xEF\xBB\xBF\xFE\xFF"), bytes.size()));
+  std::string text;
+  text.reserve(bytes.size());
+  std::ranges::remove_copy(bytes, std::back_inserter(text), '\0');
+  auto keys = keys_of_json_list(text);
+  wipe(text);
+  return keys;
 }
 
 }  // namespace gossipod

@@ -32,6 +32,8 @@ enum class KeySyntax : std::uint8_t { hex_or_base64, base64 };
 
 // The contents of a keyring file in Serf's format. The caller wipes them.
 [[nodiscard]] std::string keyring_file_text(std::span<const std::vector<std::uint8_t>> keys);
-inline constexpr unsigned keyring_file_mode = 0600;
+// Reads that format, a JSON list of keys, in UTF-8 or UTF-16. The error is invalid_config.
+[[nodiscard]] Result<std::vector<std::vector<std::uint8_t>>> keys_of_keyring_file(
+    std::string_view bytes);
 
 }  // namespace gossipod

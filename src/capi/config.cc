@@ -6,6 +6,7 @@
 #include "capi/failures.h"
 #include "capi/keys.h"
 #include "capi/texts.h"
+#include "runtime/posix/keyring_file.h"
 
 using gossipod::Errc;
 using gossipod::Error;
@@ -64,7 +65,12 @@ gossipod_status gossipod_config_add_key(gossipod_config* config, const gossipod_
 
 gossipod_status gossipod_config_check(const gossipod_config* config, gossipod_error* error) {
   GOSSIPOD_ASSERT(config != nullptr);
-  return capi::answer(error, [&] { return config->builder.build(); });
+  return capi::answer(error, [&]() -> Result<void> {
+    auto built = config->builder.build();
+    if (!built) return built.error();
+    if (!config->serf) return {};
+    return gossipod::runtime::read_keyring_file(config->serf->keyring_path, built->keys);
+  });
 }
 
 const char* gossipod_config_option(size_t index, const char** kind) {

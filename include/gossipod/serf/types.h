@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -147,8 +148,12 @@ struct Options {
   // Persists members and Lamport clocks, so that a restarted node rejoins and skips old events.
   std::string snapshot_path{};
   bool rejoin_after_leave = false;
-  // Written when the keyring changes, but never read: a JSON list of base64 keys, primary first.
+  // Keeps key changes across restarts: a JSON list of base64 keys, primary first. If the file
+  // exists, its keys replace Config::keys.
   std::string keyring_path{};
+  // Stores the keys elsewhere, instead of keyring_path. It gets the whole keyring, primary first,
+  // on a thread that may block. An error refuses the cluster's change. It must not throw.
+  std::function<Result<void>(std::span<const std::vector<std::uint8_t>>)> keyring_writer{};
 
   // A timeout for Serf::leave: one broadcast_timeout for the leave intent, one for the leave, and
   // the delay.

@@ -1,6 +1,7 @@
 # `gossipod agent`.
 gossipod_app_sources(agent
-  agent.cc agent_command.cc joiner.cc reloader.cc tag_keeper.cc unit_status.cc watchdog.cc
+  agent.cc agent_command.cc joiner.cc reloader.cc rotation_guard.cc tag_keeper.cc unit_status.cc
+  watchdog.cc
   COLD reload_settings.cc)
 add_subdirectory(config)
 add_subdirectory(scripts)

@@ -6,6 +6,7 @@
 #include <csignal>
 #include <utility>
 
+#include "app/agent/config/admission.h"
 #include "app/agent/log/syslog.h"
 #include "app/agent/reload_settings.h"
 #include "app/net/on_io.h"
@@ -140,7 +141,7 @@ void Agent::print_banner(const std::string& rpc_address,
   for (const auto& [name, address] : others) row(name, in_quotes(address));
   if (config.packet_transport != PacketTransport::udp || !config.accept_transports.empty())
     row("Transport", transport_text(config));
-  row("Encrypted", !config.keys.empty());
+  row("Encrypted", encrypts_everything(config));
   row("Snapshot", !settings_.snapshot_path.empty());
   row("Profile", settings_.profile);
   row("Message Compression Enabled", config.compression);

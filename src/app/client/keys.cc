@@ -50,14 +50,14 @@ int run_keys(Invocation& invocation) {
   Flags& flags = invocation.flags();
   flags.add("install KEY", "Install a base64-encoded key on all members", install);
   flags.add("use KEY", "Make a key the primary key, which encrypts messages", use);
-  flags.add("force", "With -use: proceed even if some members lack the key", force);
+  flags.add("force", "With -use or -remove: proceed even if that locks out some members", force);
   flags.add("remove KEY", "Remove a key from all members", remove);
   flags.add("list", "List the keys and how many members have each", list);
   if (const auto code = invocation.parse()) return *code;
   const int actions = !install.empty() + !use.empty() + !remove.empty() + list;
   if (actions == 0) return invocation.usage_error("");
   if (actions > 1) return fail("Only one of -install, -use, -remove, or -list allowed");
-  if (force && use.empty()) return fail("-force requires -use");
+  if (force && use.empty() && remove.empty()) return fail("-force requires -use or -remove");
 
   auto client = invocation.connect();
   if (!client) return 1;
@@ -73,7 +73,7 @@ int run_keys(Invocation& invocation) {
   }
   if (!remove.empty()) {
     return run_key_request(
-        *client, rpc::RemoveKeyRequest{remove},
+        *client, rpc::RemoveKeyRequest{remove, {force}},
         {"Removing key on all members...", "Successfully removed key!", "Error removing key"});
   }
   return run_key_request(

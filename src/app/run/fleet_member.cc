@@ -8,14 +8,16 @@
 #include <optional>
 #include <utility>
 
-#include "app/agent/config/state_files.h"
+#include "app/agent/config/member_keys.h"
 #include "app/checks/flap_damper.h"
 #include "app/checks/http_check.h"
 #include "app/net/start_retry.h"
+#include "app/os/state_folder.h"
 #include "app/run/agent_watch.h"
 #include "app/run/fleet_events.h"
 #include "app/run/port_watch.h"
 #include "app/run/run_member.h"
+#include "app/text/text.h"
 #include "base/secret.h"
 #include "base/text.h"
 
@@ -177,31 +179,30 @@ class FleetMember final : public RunMember {
   std::optional<AgentWatch> agent_;
 };
 
-// The given keys only create the file. After a rotation, the file is newer than they are.
-Result<void> load_fleet_keyring(const std::string& path, const RunContext& context) {
-  auto& given = context.options.node.config.keys;
-  auto stored = agent::open_keyring_file(path, given);
-  if (!stored) return Error{stored.error().code, "--keyring-file", to_string(stored.error())};
-  const auto is_stored = [&](const auto& key) { return std::ranges::count(*stored, key) > 0; };
-  if (!std::ranges::all_of(given, is_stored) && !context.options.node.json) {
-    print_error(
-        "--keyring-file: a given key is ignored, because the file does not contain it. That is "
-        "normal after a key rotation; to use this key instead, delete the file");
+// After a rotation, the stored keys are newer than the given ones.
+Result<agent::MemberKeys> fleet_keys(const RunContext& context, const FleetOptions& fleet) {
+  const Config& config = context.options.node.config;
+  auto member = agent::member_keys(
+      config.keys, {fleet.keyring_file, "keyring_file (--keyring-file)",
+                    state_folder_file("keys", fleet.lasting_name, config.bind.port)});
+  if (!member) {
+    return Error{member.error().code, fleet.keyring_file.empty() ? "" : "--keyring-file",
+                 to_string(member.error())};
   }
-  for (auto& key : given) wipe(key);
-  given = *std::move(stored);
-  return {};
+  if (!member->overriding_file.empty() && !context.options.node.json) {
+    print_error("a given key is ignored, because " + escaped(member->overriding_file) +
+                " does not contain it. That is normal after a key rotation; to use this key "
+                "instead, delete the file");
+  }
+  return member;
 }
 
 }  // namespace
 
 Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
                                                       const FleetOptions& fleet, Parts parts) {
-  if (!fleet.keyring_file.empty()) {
-    if (auto loaded = load_fleet_keyring(fleet.keyring_file, context); !loaded) {
-      return loaded.error();
-    }
-  }
+  auto keys = fleet_keys(context, fleet);
+  if (!keys) return keys.error();
   const auto events = std::make_shared<FleetEvents>(context);
   const auto inbox = std::make_shared<DrainInbox>(events);
   parts.handler = inbox;
@@ -209,8 +210,10 @@ Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
   const auto health =
       fleet.agent.empty() ? initial_fleet_health(context.options) : ServiceHealth::starting;
   const serf::Options options{.tags = fleet.tags.with_health(health),
-                              .keyring_path = fleet.keyring_file};
+                              .keyring_writer = keys->writer};
   Config& config = context.options.node.config;
+  for (auto& key : config.keys) wipe(key);
+  config.keys = std::move(keys->keys);
   auto serf = start_with_retry([&] { return Serf::start(config, options, events, parts); });
   for (auto& key : config.keys) wipe(key);
   if (!serf) return serf.error();

@@ -110,7 +110,7 @@ void FleetArguments::declare(CLI::App& app) {
       "Name of this host's agent, whose maint command then drains this member. Implies --fleet")
       ->type_name("NAME");
   add_optional(app, "--keyring-file", keyring_file_,
-               "With --fleet: file that keeps the keys across rotations and restarts")
+               "With --fleet: file that keeps rotated keys, instead of the state folder")
       ->type_name("FILE");
 }
 

@@ -16,7 +16,8 @@ namespace gossipod::app {
 struct FleetOptions {
   FleetTags tags;
   std::string keyring_file;
-  std::string agent;  // the agent that this member is tied to, if any
+  std::string agent;           // the agent that this member is tied to, if any
+  std::string lasting_name{};  // of its stored keys; the member's name may contain a process ID
 };
 
 // The parsed arguments. Must outlive parsing by the App that they are declared in.

@@ -152,6 +152,9 @@ Result<RunOptions> RunArguments::options() const {
   options.fleet = *std::move(fleet);
   if (options.fleet) {
     apply_fleet_defaults(options.node.config);
+    const bool has_process_id = !node_.has("name") && options.node.config.bind.port == 0;
+    options.fleet->lasting_name =
+        has_process_id ? options.command.front() : options.node.config.name;
     if (options.fleet->agent == options.node.config.name)
       return option_error("--agent",
                           "is this member's own name; give the name of the host's agent");

@@ -8,6 +8,7 @@
 
 #include "cluster/gossipod_impl.h"
 #include "cluster/serf/serf_core.h"
+#include "runtime/posix/keyring_file.h"
 
 namespace gossipod::inline v0 {
 
@@ -80,8 +81,10 @@ Result<Serf> Serf::start(const Config& config, const serf::Options& options,
     return Error{Errc::invalid_config, "user_broadcasts",
                  "cannot be set: Serf handles all user messages"};
   }
-  const auto configured = serf::configure(config, options);
+  auto configured = serf::configure(config, options);
   if (!configured) return configured.error();
+  if (const auto read = runtime::read_keyring_file(options.keyring_path, configured->keys); !read)
+    return read.error();
   auto core = std::make_shared<SerfCore>(options, std::move(handler));
   if (const auto loaded = core->load(); !loaded) return loaded.error();
   auto node = Gossipod::Impl::start(*configured, parts, core);

@@ -10,9 +10,9 @@
 #include <system_error>
 #include <utility>
 
-#include "base/key_text.h"
 #include "base/secret.h"
 #include "cluster/loop/own_thread.h"
+#include "runtime/posix/keyring_file.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::cluster {
@@ -23,11 +23,16 @@ constexpr std::size_t waiting_bytes_max = 1 << 20;
 
 std::string errno_text() { return std::generic_category().message(errno); }
 
+auto keyring_writer_of(const serf::Options& options) -> decltype(options.keyring_writer) {
+  if (options.keyring_writer || options.keyring_path.empty()) return options.keyring_writer;
+  return std::bind_front(runtime::write_keyring_file, options.keyring_path);
+}
+
 }  // namespace
 
 StateFiles::StateFiles(const serf::Options& options)
     : snapshot_path_{options.snapshot_path},
-      keyring_path_{options.keyring_path},
+      keyring_writer_{keyring_writer_of(options)},
       snapshot_{.rejoin_after_leave = options.rejoin_after_leave} {}
 
 bool StateFiles::open_file() {
@@ -76,7 +81,7 @@ Result<StateFiles::Loaded> StateFiles::load() {
 
 void StateFiles::begin(bool with_thread, std::function<void(const Error&)> on_failure) {
   on_failure_ = std::move(on_failure);
-  with_thread_ = with_thread && !(snapshot_path_.empty() && keyring_path_.empty());
+  with_thread_ = with_thread && (!snapshot_path_.empty() || keyring_writer_);
   if (with_thread_) thread_ = own_thread([this] { run(); });
 }
 
@@ -91,9 +96,9 @@ void StateFiles::append_snapshot(const std::string& lines) {
 }
 
 void StateFiles::write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written) {
-  if (keyring_path_.empty()) return written({});
+  if (!keyring_writer_) return written({});
   Lock lock{mutex_};
-  keyring_ = keyring_file_text(keys);
+  keyring_.assign(keys.begin(), keys.end());
   keyring_written_ = std::move(written);
   wake(lock);
 }
@@ -120,10 +125,10 @@ void StateFiles::run() {
 void StateFiles::flush_keyring(Lock& lock) {
   const Written written = std::exchange(keyring_written_, nullptr);
   if (!written) return;
-  std::string text = std::exchange(keyring_, {});
+  auto keys = std::exchange(keyring_, {});
   lock.unlock();
-  const auto outcome = runtime::replace_file(keyring_path_, text, keyring_file_mode);
-  wipe(text);
+  const auto outcome = keyring_writer_(keys);
+  for (auto& key : keys) wipe(key);
   if (!outcome) on_failure_(outcome.error());
   written(outcome);
   lock.lock();

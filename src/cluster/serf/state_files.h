@@ -58,7 +58,7 @@ class StateFiles {
   bool open_file();
 
   const std::string snapshot_path_;
-  const std::string keyring_path_;
+  const decltype(serf::Options::keyring_writer) keyring_writer_;
   std::function<void(const Error&)> on_failure_;
   // Used only by the writer thread.
   runtime::Fd file_;
@@ -72,7 +72,7 @@ class StateFiles {
   std::size_t compact_bytes_ = 0;  // file size at the last compaction attempt
   bool rewrite_ = false;           // lines were lost, so appending is not enough
   bool failing_ = false;
-  std::string keyring_;
+  std::vector<std::vector<std::uint8_t>> keyring_;
   Written keyring_written_;  // set while a write is pending
   bool with_thread_ = false;
   bool finishing_ = false;

@@ -109,6 +109,17 @@ bool write_whole(int descriptor, std::string_view content) {
   return true;
 }
 
+Result<void> replace_secret_file(const std::string& path, std::string_view content) {
+  struct stat old {};
+  if (::stat(path.c_str(), &old) == 0 && S_ISREG(old.st_mode) && (old.st_mode & S_IRWXO) != 0 &&
+      ::chmod(path.c_str(), old.st_mode & 07770U) != 0) {
+    return Error{Errc::system, path,
+                 std::generic_category().message(errno) +
+                     "; the file must be writable and closed to other users (chmod o-rwx)"};
+  }
+  return replace_file(path, content, 0600);
+}
+
 Result<void> replace_file(const std::string& path, std::string_view content, unsigned mode) {
   const std::string target = follow_links(path);
   struct stat old {};

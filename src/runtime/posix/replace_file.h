@@ -17,6 +17,8 @@ namespace gossipod::runtime {
 // feeds. A new file gets `mode`. The error is Errc::system with the path as its field.
 [[nodiscard]] Result<void> replace_file(const std::string& path, std::string_view content,
                                         unsigned mode);
+// The same, but only the owner and the group keep their access. A new file gets mode 0600.
+[[nodiscard]] Result<void> replace_secret_file(const std::string& path, std::string_view content);
 
 // Returns false and sets errno on failure.
 [[nodiscard]] bool write_whole(int descriptor, std::string_view content);

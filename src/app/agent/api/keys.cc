@@ -1,13 +1,12 @@
 // The /v1/keys routes. Keys are identified by an id; HTTP responses never contain a key.
 #include <fmt/format.h>
-#include <openssl/sha.h>
 
-#include <array>
 #include <set>
 
 #include "app/agent/api/body.h"
 #include "app/agent/api/call.h"
-#include "app/text/text.h"
+#include "app/agent/config/key_store.h"
+#include "app/agent/rotation_guard.h"
 #include "base/key_text.h"
 
 namespace gossipod::app::agent::api {
@@ -17,12 +16,8 @@ using serf::KeyAction;
 using serf::KeyReport;
 using KeyBytes = std::vector<std::uint8_t>;
 
-// The first 8 bytes of its SHA-256.
-std::string key_id(const std::string& base64) {
-  const KeyBytes key = from_base64(base64).value_or(KeyBytes{});
-  std::array<std::uint8_t, SHA256_DIGEST_LENGTH> hash{};
-  ::SHA256(key.data(), key.size(), hash.data());
-  return to_hex(as_text(Bytes{hash}.first(8)));
+std::string listed_key_id(const std::string& base64) {
+  return key_id(from_base64(base64).value_or(KeyBytes{}));
 }
 
 Json keys_json(const KeyReport& report) {
@@ -35,7 +30,7 @@ Json keys_json(const KeyReport& report) {
     const std::set<std::string_view> having{holders.begin(), holders.end()};
     const auto primary = report.primary_keys.find(key);
     Json& entry = json["keys"].emplace_back();
-    entry["id"] = key_id(key);
+    entry["id"] = listed_key_id(key);
     entry["members"] = having.size();
     entry["primary"] = primary == report.primary_keys.end() ? 0 : primary->second;
     Json& missing = entry["missing"] = Json::array();
@@ -90,10 +85,12 @@ struct KeyJob {
   }
 
   // The key may be one that only other members have.
-  void change_by_id(KeyAction action, const std::string& id) const {
+  void change_by_id(KeyAction action, const std::string& id, bool force) const {
+    if (const auto allowed = check_no_member_may_return(context.node); !allowed && !force)
+      return reply(http::problem(409, "key_missing_on_members", allowed.error().detail));
     ask(KeyAction::list, {}, [*this, action, id](const Result<KeyReport>& report) {
       for (const auto& [key, count] : report->keys) {
-        if (key_id(key) == id) return change(action, from_base64(key).value_or(KeyBytes{}));
+        if (listed_key_id(key) == id) return change(action, from_base64(key).value_or(KeyBytes{}));
       }
       reply(
           http::problem(404, "unknown_key", "no member has a key with that id; see GET /v1/keys"));
@@ -116,13 +113,17 @@ void post_key(const Call& call) {
 void put_primary_key(const Call& call) {
   Body body{call.request.body};
   const std::string id = body.required_text("id");
-  const KeyAction action = body.flag("force") ? KeyAction::force_use : KeyAction::use;
+  const bool force = body.flag("force");
   if (const auto fault = body.fault()) return call.reply(*fault);
-  KeyJob{call.context, call.reply}.change_by_id(action, id);
+  KeyJob{call.context, call.reply}.change_by_id(force ? KeyAction::force_use : KeyAction::use, id,
+                                                force);
 }
 
 void delete_key(const Call& call) {
-  KeyJob{call.context, call.reply}.change_by_id(KeyAction::remove, call.name);
+  const std::string force = call.query.empty() ? "false" : call.query.back().second;
+  if (force != "true" && force != "false")
+    return call.reply(http::problem(400, "bad_query", "force must be true or false", "force"));
+  KeyJob{call.context, call.reply}.change_by_id(KeyAction::remove, call.name, force == "true");
 }
 
 }  // namespace gossipod::app::agent::api

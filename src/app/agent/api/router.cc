@@ -66,7 +66,7 @@ constexpr auto routes = std::to_array<Route>({
     {"GET", "/v1/keys", Right::write, 200, get_keys},
     {"POST", "/v1/keys", Right::write, 200, post_key},
     {"PUT", "/v1/keys/primary", Right::write, 200, put_primary_key},
-    {"DELETE", "/v1/keys/{id}", Right::write, 200, delete_key},
+    {"DELETE", "/v1/keys/{id}", Right::write, 200, delete_key, "force"},
     {"POST", "/v1/leave", Right::write, 202, post_leave},
 });
 

@@ -72,10 +72,11 @@ void drop_state_files(std::vector<ConfigSource>& sources, const Settings& given)
     }
     std::ranges::for_each(named, drop);
   }
-  // No setting names a maintenance file in its default place.
+  // No setting names a maintenance file in its default place, or the stored keys.
   std::erase_if(sources, [](const ConfigSource& source) {
     return source.in_folder && top_level_item(source, "version") != nullptr &&
-           top_level_item(source, "drained") != nullptr;
+           (top_level_item(source, "drained") != nullptr ||
+            top_level_item(source, "held") != nullptr);
   });
 }
 

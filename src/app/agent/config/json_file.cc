@@ -157,6 +157,11 @@ class JsonReader final : public nlohmann::ordered_json::json_sax_t {
 
 }  // namespace
 
+const JsonValue* json_member(const JsonValue& object, std::string_view key, JsonValue::Kind kind) {
+  const auto item = std::ranges::find(object.items, key, &JsonValue::key);
+  return item != object.items.end() && item->kind == kind ? &*item : nullptr;
+}
+
 Result<JsonValue> parse_json(std::string_view bytes, const std::string& path) {
   return JsonReader{plain_text(bytes), path}.read();
 }

@@ -35,6 +35,10 @@ struct JsonValue {
   }
 };
 
+// Null unless the object has that key with a value of that kind.
+[[nodiscard]] const JsonValue* json_member(const JsonValue& object, std::string_view key,
+                                           JsonValue::Kind kind);
+
 // UTF-8, or UTF-16 with a byte-order mark. `path` is for errors.
 [[nodiscard]] Result<JsonValue> parse_json(std::string_view bytes, const std::string& path);
 [[nodiscard]] Result<JsonValue> read_json(const std::string& path);

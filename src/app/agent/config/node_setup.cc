@@ -39,14 +39,16 @@ Result<Endpoint> bind_address(const Settings& settings) {
                         ip_to_string(*bind)));
 }
 
+// Also sets the keyring's writer in `options`.
 Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only,
-                           std::vector<std::string>& warnings) {
+                           serf::Options& options, std::vector<std::string>& warnings) {
   Problems problems;
   const auto bind = bind_address(settings);
   problems.check(bind);
   const auto advertised = advertised_address(settings, bind.value_or(Endpoint{}));
   problems.check(advertised);
-  const auto keys = startup_keys(settings, credentials, read_only || !problems.empty(), warnings);
+  const auto keys = startup_keys(settings, credentials, bind.value_or(Endpoint{}).port,
+                                 read_only || !problems.empty(), warnings);
   problems.check(keys);
   if (!problems.empty()) return problems.error();
   ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
@@ -61,7 +63,8 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
   if (!settings.library.contains("dead_reclaim_time"))
     builder.with_dead_reclaim_time(std::chrono::milliseconds{1});
   if (*advertised) builder.with_advertise(to_string(**advertised));
-  for (const auto& key : *keys) builder.with_key(Bytes{key});
+  for (const auto& key : keys->keys) builder.with_key(Bytes{key});
+  options.keyring_writer = keys->writer;
   auto config = builder.build();
   if (!config) return start_error(settings, config.error());
   return config;
@@ -79,7 +82,9 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
   if (!tags) problems.add(setup_error(tags.error()));
   std::vector<std::string> warnings;
-  const auto config = swim_config(settings, credentials, read_only || !problems.empty(), warnings);
+  serf::Options options;
+  const auto config =
+      swim_config(settings, credentials, read_only || !problems.empty(), options, warnings);
   problems.check(config);
   if (!problems.empty()) return problems.error();
   for (const std::string& path : {settings.keyring_file, settings.tags_file}) {
@@ -88,7 +93,6 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
         fmt::format("Warning: '{}' is not writable, so changes to it will be refused", path));
   }
 
-  serf::Options options;
   options.tags = *tags;
   options.protocol = static_cast<std::uint8_t>(settings.protocol);
   options.broadcast_timeout = settings.broadcast_timeout;
@@ -104,7 +108,6 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   // Templates turn the snapshot off with /dev/null.
   if (settings.snapshot_path != "/dev/null") options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
-  options.keyring_path = settings.keyring_file;
   return NodeSetup{*config, std::move(options), std::move(warnings), !credentials.empty()};
 }
 

@@ -148,10 +148,10 @@ std::vector<Setting> own_settings() {
        "Accept only member names of up to 128 letters, digits, dashes and dots"},
 
       {"encrypt_key", &S::encrypt_key, security, "encrypt KEY",
-       "Base64 key from gossipod keygen, instead of a keyring file; key changes are lost on "
-       "restart"},
+       "Base64 key from gossipod keygen, instead of a keyring file"},
       {"require_key", &S::require_key, security, "require-key",
-       "Refuse to start without an encryption key"},
+       "Refuse to start if a host could join without a key or certificate; unless it is set, an "
+       "agent on loopback needs neither"},
       {"enable_compression", &S::enable_compression, network, "enable-compression",
        "Compress packets and TCP messages"},
       {"reconnect_interval", &S::reconnect_interval, reconnection, "reconnect-interval TIME",

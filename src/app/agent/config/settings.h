@@ -30,7 +30,7 @@ struct Settings {
   std::int64_t protocol = 5;
   std::string encrypt_key;
   std::string keyring_file;
-  bool require_key = false;
+  bool require_key = true;
   std::string snapshot_path;
   bool rejoin_after_leave = false;
 

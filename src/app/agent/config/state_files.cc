@@ -9,6 +9,7 @@
 
 #include "app/agent/config/problems.h"
 #include "base/key_text.h"
+#include "runtime/posix/keyring_file.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
@@ -47,7 +48,7 @@ Result<Keyring> keyring_of(const JsonValue& list, const std::string& path) {
 Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first, bool read_only) {
   if (!first.empty() && (is_missing(path) || is_empty_file(path))) {
     if (read_only) return first;
-    const auto written = runtime::replace_file(path, keyring_file_text(first), keyring_file_mode);
+    const auto written = runtime::write_keyring_file(path, first);
     if (!written) return written.error();
   }
   const auto bytes = read_secret_file(path);

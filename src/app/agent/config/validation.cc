@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
+#include "app/agent/config/admission.h"
 #include "app/agent/config/listeners.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/service_config.h"
@@ -89,6 +90,7 @@ void check_node(const Settings& settings, const NodeSetup& setup, Problems& prob
       !own.is_unspecified() && !setup.config.allows(own)) {
     problems.add(settings.invalid("allowed", "no network contains the agent's address"));
   }
+  problems.check(check_admission(settings, setup.config));
   problems.check(check_tls_files(settings, setup.config));
 }
 
@@ -170,6 +172,8 @@ std::string effective_settings(const Settings& settings, const Config& config) {
   }
   for (const ServiceDefinition& service : settings.services)
     json["services"].push_back(service_settings_json(service));
+  // The default exempts loopback, which neither value expresses.
+  if (!settings.origins.contains("require_key")) json["require_key"] = nullptr;
   // The key may come from GOSSIPOD_KEY or from systemd.
   if (!config.keys.empty() && settings.keyring_file.empty()) json["encrypt_key"] = "<hidden>";
   return json.dump(2, ' ', true, SettingJson::error_handler_t::replace) + "\n";

@@ -303,7 +303,9 @@ struct RemoveKeyRequest {
   static constexpr std::string_view command = "remove-key";
   using Response = KeyResponse;
   std::string key{};
-  static constexpr std::tuple fields{field("Key", &RemoveKeyRequest::key)};
+  Omittable<bool> force{};  // not in Serf
+  static constexpr std::tuple fields{field("Key", &RemoveKeyRequest::key),
+                                     field("Force", &RemoveKeyRequest::force)};
 };
 
 struct ListKeysRequest : NoBody {

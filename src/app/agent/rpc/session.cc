@@ -7,6 +7,7 @@
 #include <asio/post.hpp>
 #include <utility>
 
+#include "app/agent/rotation_guard.h"
 #include "app/agent/rpc/records.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
@@ -403,17 +404,27 @@ void Session::handle(const InstallKeyRequest& request) {
 }
 
 void Session::handle(const UseKeyRequest& request) {
+  if (refuses_key_change(request.force)) return;
   const bool force = request.force.value.value_or(false);
   run_key_action("primary key change", force ? serf::KeyAction::force_use : serf::KeyAction::use,
                  request.key);
 }
 
 void Session::handle(const RemoveKeyRequest& request) {
+  if (refuses_key_change(request.force)) return;
   run_key_action("key removal", serf::KeyAction::remove, request.key);
 }
 
 void Session::handle(const ListKeysRequest&) {
   run_key_action("key listing", serf::KeyAction::list, {});
+}
+
+// Serf's clients send no Force, and so could not override a refusal.
+bool Session::refuses_key_change(const Omittable<bool>& force) {
+  if (force.value.value_or(true)) return false;
+  const auto allowed = check_no_member_may_return(context_.node);
+  if (!allowed) answer(error_text(allowed.error()), KeyResponse{});
+  return !allowed;
 }
 
 void Session::run_key_action(const std::string& title, serf::KeyAction action, std::string base64) {

@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdlib>
 #include <filesystem>
 #include <utility>
 
+#include "app/os/state_folder.h"
 #include "app/services/service_tag.h"
 #include "app/text/event_json.h"
 #include "app/text/text.h"
@@ -21,11 +21,6 @@ namespace {
 constexpr int maintenance_format = 1;
 constexpr unsigned maintenance_file_mode = 0600;
 constexpr std::string_view unsaved_maintenance = "/dev/null";
-
-const JsonValue* json_member(const JsonValue& object, std::string_view key, JsonValue::Kind kind) {
-  const auto item = std::ranges::find(object.items, key, &JsonValue::key);
-  return item != object.items.end() && item->kind == kind ? &*item : nullptr;
-}
 
 std::optional<Drain> drain_of(const JsonValue& entry) {
   using enum JsonValue::Kind;
@@ -66,27 +61,10 @@ Json stored_drains(const std::vector<Drain>& drains) {
   return entries;
 }
 
-std::string state_folder() {
-  const auto variable = [](const char* name) {
-    const char* value = std::getenv(name);  // NOLINT(concurrency-mt-unsafe): at startup
-    return std::string_view{value != nullptr && *value == '/' ? value : ""};
-  };
-  if (std::string_view folders = variable("STATE_DIRECTORY"); !folders.empty())
-    return std::string{take_until(folders, ':')};
-  if (const auto base = variable("XDG_STATE_HOME"); !base.empty())
-    return fmt::format("{}/gossipod", base);
-  const std::string_view home = variable("HOME");
-  return home.empty() ? "" : fmt::format("{}/.local/state/gossipod", home);
-}
-
 std::string default_maintenance_path(const Settings& settings, std::uint16_t port) {
   if (!settings.snapshot_path.empty() && settings.snapshot_path != "/dev/null")
     return settings.snapshot_path + ".maintenance";
-  const std::string folder = state_folder();
-  if (folder.empty()) return {};
-  const std::string& name = settings.node_name;
-  return fmt::format("{}/maintenance-{}-{}.json", folder,
-                     is_service_name(name) ? name : digest(name), port);
+  return state_folder_file("maintenance", settings.node_name, port);
 }
 
 }  // namespace
