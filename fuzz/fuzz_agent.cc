@@ -8,6 +8,7 @@
 #include "app/agent/config/key_store.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/state_files.h"
+#include "app/agent/config/tag_store.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
 #include "app/agent/services/maintenance_file.h"
@@ -48,6 +49,7 @@ void read_as_files(std::string_view bytes) {
   }
   accepted(maintenance_of(*json, "f"));
   accepted(stored_keys_of(*json, "f"));
+  accepted(stored_tags_of(*json, "f"));
 }
 
 void read_as_services(std::string_view text) {

@@ -1,6 +1,6 @@
 """fleet_member.py NAME ADDRESS SEED [KEY]: a full member of a fleet of agents.
 
-    gossipod agent -node a
+    gossipod agent -node a -bind 127.0.0.1
     python fleet_member.py anna 127.0.0.1:7947 127.0.0.1:7946
     gossipod event deploy v42
     gossipod query owner "customer 17"

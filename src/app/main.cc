@@ -4,6 +4,7 @@
 // Exit codes: 0 all is well, 1 it could not be done, 2 the command line makes no sense.
 // Of `run`: the service's. Of `agent` and its clients: Serf's.
 #include <sys/random.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <CLI/CLI.hpp>
@@ -56,7 +57,8 @@ int print_key() {
   std::array<std::uint8_t, 32> key{};
   if (getrandom(key.data(), key.size(), 0) != static_cast<ssize_t>(key.size()))
     return print_error("could not read random bytes from the system");
-  if (is_open_to_all(STDOUT_FILENO)) print_error("any user can read that file; chmod o-r it");
+  if (is_open_to_all(STDOUT_FILENO) && fchmod(STDOUT_FILENO, S_IRUSR | S_IWUSR) != 0)
+    return print_error("any user can read that file, so no key was written; chmod o-r it");
   return print(gossipod::to_base64(key) + "\n");
 }
 

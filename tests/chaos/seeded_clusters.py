@@ -21,7 +21,7 @@ class AgentNode(Node):
 
     def __init__(self, program, namespace, name, flags):
         Process.__init__(self, [*program, "agent", "-node", name, "-http-addr", str(HTTP_PORT),
-                                *flags], name)
+                                "-require-key=false", *flags], name)
         self.name = name
         self._program = program
         self._namespace = namespace

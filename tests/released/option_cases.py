@@ -49,7 +49,9 @@ class Options(ReleasedCase):
         for name, text in {**FILES, "config": json.dumps(config or {})}.items():
             (folder / name).touch(0o600)
             (folder / name).write_text(text)
-        return subprocess.run([OURS, "agent", "-config-file=config", *flags, "-validate"],
+        (folder / "keyless").write_text('{"require_key": false}')
+        return subprocess.run([OURS, "agent", "-config-file=keyless", "-config-file=config",
+                               *flags, "-validate"],
                               cwd=folder, env=env or {}, capture_output=True, text=True,
                               timeout=PATIENCE, check=False)
 

@@ -42,6 +42,9 @@ class Agent:
         self.flags = [str(flag) for flag in flags]
         self.env = {key: value for key, value in os.environ.items()
                     if not key.startswith(("SERF_", "NOTIFY_", "WATCHDOG_", "CREDENTIALS_"))}
+        self.env["XDG_STATE_HOME"] = str(self.folder / "home")
+        if not self.address.startswith(("127.", "[::1]")):  # such tests have a private network
+            self.env["GOSSIPOD_REQUIRE_KEY"] = "false"
         self.env.update(env or {})
         self.prefix = list(prefix)
         self.process = None

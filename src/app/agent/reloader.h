@@ -18,22 +18,18 @@ class Reloader {
         tags_{tags},
         services_{services},
         scripts_{scripts},
-        log_level_{*parse_level(initial.log_level)},
-        configured_tags_{initial.tags} {}
+        log_level_{*parse_level(initial.log_level)} {}
 
   // Changes nothing if it fails.
   Result<void> apply(const Settings& fresh);
   [[nodiscard]] Log::Level log_level() const { return log_level_; }
 
  private:
-  [[nodiscard]] TagKeeper::Change reloaded_tags(const serf::Tags& tags) const;
-
   Console& console_;
   TagKeeper& tags_;
   LocalServices& services_;
   Scripts& scripts_;
   Log::Level log_level_;
-  serf::Tags configured_tags_;
 };
 
 }  // namespace gossipod::app::agent

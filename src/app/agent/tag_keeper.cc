@@ -2,7 +2,6 @@
 
 #include <utility>
 
-#include "app/agent/config/state_files.h"
 #include "app/net/on_io.h"
 #include "app/services/service_tag.h"
 #include "serf/messages.h"
@@ -15,13 +14,14 @@ serf::Tags with_services(serf::Tags tags, const std::string& services) {
 }
 
 TagKeeper::TagKeeper(asio::io_context& io, Serf& node, const serf::Options& options,
-                     serf::Tags fixed, std::string file, std::string services)
+                     serf::Tags fixed, const Settings& settings, std::string services)
     : io_{io},
       node_{node},
       protocol_{options.protocol},
       tags_{options.tags},
       fixed_{std::move(fixed)},
-      file_{std::move(file)},
+      configured_{settings.tags},
+      store_{settings},
       services_{std::move(services)} {}
 
 void TagKeeper::change(Change change) {
@@ -39,6 +39,12 @@ serf::Tags TagKeeper::tags_after(const Change& change) const {
   for (const std::string& name : change.remove) next.erase(name);
   for (const auto& [name, value] : change.set) next[name] = value;
   for (const auto& [name, value] : fixed_) next[name] = value;
+  return next;
+}
+
+StoredTags TagKeeper::reconfigured(const serf::Tags& configured) const {
+  StoredTags next = StoredTags{configured_, tags_}.reconfigured(configured);
+  for (const auto& [name, value] : fixed_) next.tags[name] = value;
   return next;
 }
 
@@ -66,7 +72,7 @@ void TagKeeper::start_change() {
               "the agent sets the tag " + reserved +
                   " itself; change its services in the config file, or use gossipod maint"});
   }
-  const auto stored = store(tags_after(change), longest_services_);
+  const auto stored = store({configured_, tags_after(change)}, longest_services_);
   stored ? gossip(done) : done(stored);
 }
 
@@ -77,21 +83,21 @@ void TagKeeper::finish_change(const Result<void>& result) {
   done(result);
 }
 
-Result<void> TagKeeper::store(const serf::Tags& tags, const std::string& services) {
+Result<void> TagKeeper::store(const StoredTags& next, const std::string& services) {
   // Tags that are too large must never reach the file, or the next start would fail.
-  if (auto encoded = serf::encode_tags(with_services(tags, services), protocol_); !encoded) {
+  if (auto encoded = serf::encode_tags(with_services(next.tags, services), protocol_); !encoded) {
     Error error = encoded.error();
     if (!services.empty())
       error.detail += ", of which services take " + std::to_string(services.size());
     return error;
   }
-  serf::Tags stored = tags;
-  for (const auto& [name, value] : fixed_) stored.erase(name);
-  if (const auto written = file_.empty() ? Result<void>{} : write_tags_file(file_, stored);
-      !written) {
+  StoredTags stored = next;
+  for (const auto& [name, value] : fixed_) stored.tags.erase(name);
+  if (const auto written = store_.write(stored); !written) {
     return Error{Errc::system, "", "Failed to write tags file: " + to_string(written.error())};
   }
-  tags_ = tags;
+  tags_ = next.tags;
+  configured_ = next.configured;
   return {};
 }
 

@@ -1,10 +1,15 @@
 // `gossipod keys`.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include "app/client/invocation.h"
+#include "app/text/text.h"
+#include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::client {
 namespace {
+
+constexpr std::size_t key_input_bytes_max = 4096;
 
 struct KeyTexts {
   std::string_view started;
@@ -48,7 +53,8 @@ int run_keys(Invocation& invocation) {
   std::string install, use, remove;
   bool list = false, force = false;
   Flags& flags = invocation.flags();
-  flags.add("install KEY", "Install a base64-encoded key on all members", install);
+  flags.add("install KEY",
+            "Install a base64-encoded key on all members; - reads any KEY from stdin", install);
   flags.add("use KEY", "Make a key the primary key, which encrypts messages", use);
   flags.add("force", "With -use or -remove: proceed even if that locks out some members", force);
   flags.add("remove KEY", "Remove a key from all members", remove);
@@ -58,6 +64,14 @@ int run_keys(Invocation& invocation) {
   if (actions == 0) return invocation.usage_error("");
   if (actions > 1) return fail("Only one of -install, -use, -remove, or -list allowed");
   if (force && use.empty() && remove.empty()) return fail("-force requires -use or -remove");
+
+  for (std::string* key : {&install, &use, &remove}) {
+    if (*key != "-") continue;
+    key->assign(key_input_bytes_max, '\0');
+    if (!runtime::read_into(STDIN_FILENO, *key)) key->clear();
+    *key = std::string{trimmed(plain_text(*key))};
+    if (key->empty()) return fail("Standard input has no key");
+  }
 
   auto client = invocation.connect();
   if (!client) return 1;

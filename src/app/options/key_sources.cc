@@ -4,6 +4,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <algorithm>
+#include <array>
 #include <cerrno>
 #include <cstddef>
 #include <cstdlib>
@@ -23,6 +25,8 @@ namespace {
 constexpr std::size_t file_bytes_max = 1 << 16;
 constexpr const char* variable = "GOSSIPOD_KEY";
 constexpr const char* credentials = "CREDENTIALS_DIRECTORY";
+constexpr auto secret_flags =
+    std::to_array<std::string_view>({"key", "encrypt", "install", "use", "remove", "rpc-auth"});
 
 Error key_error(std::string_view source, std::string why) {
   return {Errc::invalid_config, std::string{source}, std::move(why)};
@@ -124,7 +128,9 @@ std::vector<std::string> take_arguments(int argc, char** argv) {
   std::vector<std::string> words{argv + 1, argv + argc};
   for (std::size_t at = 0; at < words.size() && words[at] != "--"; ++at) {
     const std::string flag = words[at].substr(0, words[at].find('='));
-    if (flag != "--key" && flag != "-encrypt" && flag != "--encrypt") continue;
+    const std::size_t dashes = flag.find_first_not_of('-');
+    if ((dashes != 1 && dashes != 2) || std::ranges::count(secret_flags, flag.substr(dashes)) == 0)
+      continue;
     char* const key = flag == words[at] ? argv[at + 2] : argv[at + 1] + flag.size() + 1;
     if (key != nullptr) std::memset(key, 'x', std::strlen(key));
   }

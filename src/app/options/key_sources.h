@@ -28,7 +28,7 @@ struct GivenKeys {
 void erase_variable(const char* name);
 void forget_key_variable();
 
-// Copies the arguments after the program name, and overwrites the keys in the original.
+// Copies the arguments after the program name, and overwrites the secrets in the original.
 [[nodiscard]] std::vector<std::string> take_arguments(int argc, char** argv);
 
 // Replaces each key among `words` with a placeholder in `text`.

@@ -280,7 +280,8 @@ class SerfAgent(Member):
     rpc = "127.0.0.1:7373"
 
     def _start(self, argv, *flags):
-        self.process = Process([*argv, "agent", "-node", self.name, "-bind", self.address,
+        self.process = Process(["env", "GOSSIPOD_REQUIRE_KEY=false", *argv, "agent",
+                                "-node", self.name, "-bind", self.address,
                                 "-rpc-addr", self.rpc, *flags], self.id)
         self._connections = []
         with self.process.closed_on_failure():

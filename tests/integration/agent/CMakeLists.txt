@@ -5,6 +5,7 @@ endif()
 
 gossipod_agent_test(integration_agent integration agent_test.py)
 gossipod_agent_test(integration_agent_services integration service_test.py)
+gossipod_agent_test(integration_agent_defaults integration defaults_test.py)
 if(GOSSIPOD_WITH_TLS)
   gossipod_agent_test(integration_https_checks integration https_check_test.py)
 endif()

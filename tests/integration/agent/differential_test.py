@@ -29,6 +29,7 @@ from support.waiting import wait_until
 
 ENVIRONMENT = {name: value for name, value in os.environ.items()
                if not name.startswith(("GOSSIPOD_", "SERF_", "NOTIFY_", "CREDENTIALS_"))}
+ENVIRONMENT["GOSSIPOD_REQUIRE_KEY"] = "false"  # Serf starts without a key on any address
 BANNER = ("Node name", "Encrypted", "Snapshot", "Profile", "Message Compression Enabled",
           "mDNS cluster")
 FIRST_EPHEMERAL_PORT = 32768

@@ -17,7 +17,8 @@ SERF_VERSIONS = bytes([1, 5, 2, 2, 5, 5])
 class KeyUsage(unittest.TestCase):
     def test_a_busy_agent_warns_once(self):
         key = base64.b64encode(os.urandom(32)).decode()
-        a = self.enterContext(Agent("a", config={"encrypt_key": key, "verify_incoming": False}))
+        a = self.enterContext(Agent("a", config={"encrypt_key": key, "verify_incoming": False,
+                                                 "require_key": False}))
         host, port = a.address.split(":")
         members = self.enterContext(socket.socket(type=socket.SOCK_DGRAM))
         members.bind((host, steady_port()))

@@ -42,6 +42,14 @@ class Maintenance(ServiceCase):
             self.assertEqual(advertised(a, "../a"), "web:1:p;web:2:p;db:0:m")
             self.assertRegex(a.ask("maint").stdout, r"\Aservice db +in maintenance .*new.*disk\n\Z")
 
+    def test_adding_a_snapshot_restores_no_service(self):
+        a = self.start("a", SERVICES, state=None)
+        a.ask("maint", "-enable", "-service=db")
+        a.stop()
+        a.flags.append("-snapshot=snap")
+        a.start()
+        self.assertEqual(advertised(a, "a"), "web:1:p;web:2:p;db:0:m")
+
     def test_a_reload_does_not_restore_a_service(self):
         a = self.start("a", SERVICES)
         a.ask("maint", "-enable", "-service=web")

@@ -14,8 +14,8 @@ from support.waiting import wait_until
 
 @functools.cache
 def has_http():
-    return subprocess.run([OURS, "agent", "-node=a", "-http-addr=unix:http.sock", "-validate"],
-                          capture_output=True, check=False).returncode == 0
+    return subprocess.run([OURS, "agent", "-node=a", "-http-addr=unix:http.sock", "-validate",
+                           "-require-key=false"], capture_output=True, check=False).returncode == 0
 
 
 class Probed(Agent):

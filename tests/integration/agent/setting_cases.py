@@ -24,7 +24,8 @@ def execute(*words, env=None, config=None):
         if config is not None:
             Path(folder, "a.json").write_text(json.dumps(config))
             words = (*words, "-config-file", "a.json")
-        done = subprocess.run([OURS, *words], env={**os.environ, **(env or {})}, cwd=folder,
+        env = {**os.environ, "GOSSIPOD_REQUIRE_KEY": "false", **(env or {})}
+        done = subprocess.run([OURS, *words], env=env, cwd=folder,
                               input="quit\n", capture_output=True, text=True, timeout=PATIENCE,
                               check=False)
         done.files = sorted(os.listdir(folder))

@@ -32,6 +32,7 @@ class StateFiles(unittest.TestCase):
         """Returns a stopped agent after `script` has run in its folder `state`."""
         a = self.enterContext(Agent("a", *FLAGS, files=FILES, prefix=prefix))
         a.stop()
+        (a.folder / "state/ring").chmod(0o640)
         a.write("state/snap", "clock: 1\n" * 20000)  # the next line triggers a compaction
         subprocess.run(["sh", "-ec", script], cwd=a.folder / "state", check=True)
         self.addCleanup(subprocess.run, ["umount", "-q", *a.folder.glob("state/*")],

@@ -112,6 +112,12 @@ class Diagnostics(AgentCase):
 
 
 class Settings(AgentCase):
+    def test_tls_replaces_a_key_unless_another_transport_is_accepted(self):
+        options = self.tls_options("a")
+        self.assertEqual(self.validate(options).returncode, 0)
+        self.assertIn("could join without TLS",
+                      self.validate({**options, "accept_transports": "udp"}).stderr)
+
     def validate(self, options):
         return subprocess.run([OURS, "agent", "-validate", *as_flags(options)], capture_output=True,
                               text=True, timeout=PATIENCE, check=False)

@@ -86,5 +86,21 @@ TEST(KeyText, Base64SyntaxNeverReadsHex) {
   EXPECT_TRUE(refused.error().detail.starts_with("a key is 16, 24 or 32 bytes in base64"));
 }
 
+TEST(KeyText, AKeyringFileAsEncodersAndEditorsWriteIt) {
+  const std::vector<std::vector<std::uint8_t>> keys{std::vector<std::uint8_t>(16, 0xFB),
+                                                    std::vector<std::uint8_t>(24, 0)};
+  const std::string plain = R"(["+/v7+/v7+/v7+/v7+/v7+w==","AAAAAAAAAAAAAAAAAAAAAAAAAAAAAAAA"])";
+  std::string utf16 = "\xFF\xFE";
+  for (const char letter : plain) utf16 += {letter, '\0'};
+  for (const std::string& file : {plain, utf16, "\xEF\xBB\xBF " + plain + "\r\n\n",
+                                  keyring_file_text(keys), R"([ "\u002B\/v7)" + plain.substr(6)}) {
+    EXPECT_EQ(keys_of_keyring_file(file).value_or(decltype(keys){}), keys) << file;
+  }
+  for (const std::string& file : {std::string{}, std::string{"[]"}, std::string{"[\"short\"]"},
+                                  plain.substr(0, 27), plain.substr(0, 28), plain + "x"}) {
+    EXPECT_FALSE(keys_of_keyring_file(file)) << file;
+  }
+}
+
 }  // namespace
 }  // namespace gossipod

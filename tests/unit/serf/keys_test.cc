@@ -57,6 +57,15 @@ class SerfKeys : public VirtualFleet {
   KeyReport report;
 };
 
+TEST_F(SerfKeys, AStartReadsTheKeyringFile) {
+  const Folder folder;
+  options.keyring_path = folder / "keyring";
+  write_file(options.keyring_path, "[\"" + text(1) + "\"]");
+  start_cluster(1);
+  EXPECT_EQ(run(KeyAction::list), "");
+  EXPECT_EQ(report.keys, (Counts{{text(1), 1}}));
+}
+
 TEST_F(SerfKeys, RotationUpdatesAllMembersAndTheKeyringFile) {
   const Folder folder;
   start_cluster(2);

@@ -7,6 +7,7 @@
 #include "app/agent/config/advertised_address.h"
 #include "app/agent/config/problems.h"
 #include "app/agent/config/startup_keys.h"
+#include "app/agent/config/tag_store.h"
 #include "app/net/addresses.h"
 
 namespace gossipod::app::agent {
@@ -79,7 +80,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
         settings, {Errc::invalid_config, "protocol",
                    fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)}));
   }
-  const auto tags = settings.tags_file.empty() ? settings.tags : read_tags_file(settings.tags_file);
+  const auto tags = TagStore{settings}.restore(settings.tags, read_only);
   if (!tags) problems.add(setup_error(tags.error()));
   std::vector<std::string> warnings;
   serf::Options options;

@@ -1,25 +1,11 @@
 #include "app/agent/config/startup_keys.h"
 
 #include <fmt/format.h>
-#include <unistd.h>
 
-#include "app/os/state_folder.h"
+#include "app/agent/config/default_paths.h"
 #include "base/key_text.h"
 
 namespace gossipod::app::agent {
-namespace {
-
-// A file in the state folder stays in use, so that adding a snapshot undoes no rotation.
-std::string key_store_path(const Settings& settings, std::uint16_t port) {
-  const std::string in_folder = state_folder_file("keys", settings.node_name, port);
-  const std::string beside = settings.snapshot_path + ".keys";
-  const bool has_snapshot =
-      !settings.snapshot_path.empty() && settings.snapshot_path != "/dev/null";
-  const auto exists = [](const std::string& path) { return access(path.c_str(), F_OK) == 0; };
-  return has_snapshot && (exists(beside) || !exists(in_folder)) ? beside : in_folder;
-}
-
-}  // namespace
 
 Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credentials,
                                 std::uint16_t port, bool read_only,
@@ -36,9 +22,10 @@ Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credent
     warnings.push_back(
         fmt::format("Warning: {} is ignored, because encrypt_key is set", credential));
 
-  auto member = member_keys(configured,
-                            {settings.keyring_file, "keyring_file", key_store_path(settings, port)},
-                            read_only);
+  auto member = member_keys(
+      configured,
+      {settings.keyring_file, "keyring_file", default_state_path(settings, "keys", port)},
+      read_only);
   if (!member) return setup_error(member.error());
   if (!member->overriding_file.empty()) {
     warnings.push_back(fmt::format(

@@ -9,6 +9,7 @@
 
 #include "app/net/addresses.h"
 #include "app/net/on_io.h"
+#include "app/text/secrets.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::agent {
@@ -90,7 +91,8 @@ void Telemetry::on_event(const serf::Event& event) {
 }
 
 void Telemetry::on_script(const std::string& command, Duration took) {
-  const std::string name = "agent.invoke." + command.substr(0, counted_name_bytes_max);
+  const std::string name =
+      "agent.invoke." + without_secrets(command).substr(0, counted_name_bytes_max);
   const double milliseconds = std::chrono::duration<double, std::milli>{took}.count();
   Runs& runs = runs_[name];
   ++runs.count;

@@ -8,7 +8,7 @@
 #include <filesystem>
 #include <utility>
 
-#include "app/os/state_folder.h"
+#include "app/agent/config/default_paths.h"
 #include "app/services/service_tag.h"
 #include "app/text/event_json.h"
 #include "app/text/text.h"
@@ -61,12 +61,6 @@ Json stored_drains(const std::vector<Drain>& drains) {
   return entries;
 }
 
-std::string default_maintenance_path(const Settings& settings, std::uint16_t port) {
-  if (!settings.snapshot_path.empty() && settings.snapshot_path != "/dev/null")
-    return settings.snapshot_path + ".maintenance";
-  return state_folder_file("maintenance", settings.node_name, port);
-}
-
 }  // namespace
 
 Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& path) {
@@ -96,7 +90,7 @@ Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& pat
 
 MaintenanceFile::MaintenanceFile(const Settings& settings, std::uint16_t port)
     : path_{settings.maintenance_file}, is_default_{path_.empty()} {
-  if (is_default_) path_ = default_maintenance_path(settings, port);
+  if (is_default_) path_ = default_state_path(settings, "maintenance", port);
 }
 
 Result<Maintenance> MaintenanceFile::read() const {

@@ -1,0 +1,79 @@
+#include "app/agent/config/tag_store.h"
+
+#include <unistd.h>
+
+#include <nlohmann/json.hpp>
+
+#include "app/agent/config/default_paths.h"
+#include "app/agent/config/state_files.h"
+#include "runtime/posix/replace_file.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr int tag_store_format = 1;
+constexpr unsigned tag_store_mode = 0600;
+
+}  // namespace
+
+StoredTags StoredTags::reconfigured(const serf::Tags& fresh) const {
+  StoredTags next{fresh, tags};
+  for (const auto& [name, value] : configured) {
+    if (!fresh.contains(name)) next.tags.erase(name);
+  }
+  for (const auto& [name, value] : fresh) {
+    const auto before = configured.find(name);
+    if (before == configured.end() || before->second != value) next.tags[name] = value;
+  }
+  return next;
+}
+
+Result<StoredTags> stored_tags_of(const JsonValue& file, const std::string& path) {
+  using enum JsonValue::Kind;
+  const JsonValue* version = json_member(file, "version", number);
+  const JsonValue* configured = json_member(file, "configured", object);
+  const JsonValue* current = json_member(file, "tags", object);
+  if (version != nullptr && version->number != tag_store_format)
+    return decoding_error(path, version->line, "this version of the file needs a newer agent");
+  if (version == nullptr || configured == nullptr || current == nullptr) {
+    return decoding_error(path, file.line,
+                          "expected an object with 'version', 'configured' and 'tags'");
+  }
+  const auto before = tags_of(*configured, path);
+  if (!before) return before.error();
+  const auto after = tags_of(*current, path);
+  if (!after) return after.error();
+  return StoredTags{*before, *after};
+}
+
+TagStore::TagStore(const Settings& settings)
+    : tags_file_{settings.tags_file}, path_{beside_snapshot(settings, "client-tags")} {}
+
+Result<serf::Tags> TagStore::restore(const serf::Tags& configured, bool read_only) const {
+  if (!tags_file_.empty()) return read_tags_file(tags_file_);
+  if (access(path_.c_str(), F_OK) != 0) return configured;
+  const auto json = read_json(path_);
+  const auto stored = json ? stored_tags_of(*json, path_) : json.error();
+  if (!stored) {
+    return Error{Errc::invalid_config, "",
+                 stored.error().detail + ". Deleting the file returns to the configured tags"};
+  }
+  const StoredTags next = stored->reconfigured(configured);
+  if (!read_only && configured != stored->configured) {
+    if (const auto written = write(next); !written) return written.error();
+  }
+  return next.tags;
+}
+
+Result<void> TagStore::write(const StoredTags& stored) const {
+  if (!tags_file_.empty()) return write_tags_file(tags_file_, stored.tags);
+  if (path_.empty() || (stored.tags == stored.configured && access(path_.c_str(), F_OK) != 0))
+    return {};
+  using Json = nlohmann::ordered_json;
+  const Json json{
+      {"version", tag_store_format}, {"configured", stored.configured}, {"tags", stored.tags}};
+  return runtime::replace_file(
+      path_, json.dump(2, ' ', false, Json::error_handler_t::replace) + "\n", tag_store_mode);
+}
+
+}  // namespace gossipod::app::agent

@@ -1,0 +1,35 @@
+// TagStore: keeps the tags that clients have changed, in the tags file or beside the snapshot.
+#pragma once
+
+#include <gossipod/serf/types.h>
+
+#include <string>
+
+#include "app/agent/config/json_file.h"
+#include "app/agent/config/settings.h"
+
+namespace gossipod::app::agent {
+
+struct StoredTags {
+  serf::Tags configured;  // by files, variables and flags
+  serf::Tags tags;        // after the changes by clients
+
+  // A client's change of a tag counts until the configuration changes that tag.
+  [[nodiscard]] StoredTags reconfigured(const serf::Tags& fresh) const;
+};
+[[nodiscard]] Result<StoredTags> stored_tags_of(const JsonValue& file, const std::string& path);
+
+class TagStore {
+ public:
+  explicit TagStore(const Settings& settings);
+
+  // Returns the tags to start with. With `read_only`, no file changes.
+  [[nodiscard]] Result<serf::Tags> restore(const serf::Tags& configured, bool read_only) const;
+  [[nodiscard]] Result<void> write(const StoredTags& stored) const;
+
+ private:
+  std::string tags_file_;
+  std::string path_;  // serves without a tags file; empty without a snapshot
+};
+
+}  // namespace gossipod::app::agent

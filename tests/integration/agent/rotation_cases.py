@@ -1,0 +1,175 @@
+"""Key rotations across restarts and failures, and the places where a key could leak."""
+
+import json
+import os
+import signal
+import subprocess
+import tempfile
+import unittest
+from pathlib import Path
+
+from files_cases import KEYS
+from support.agents import OURS, PATIENCE, Agent, free_address
+from support.harness import Process
+from support.paths import ROOT
+from support.waiting import wait_until
+
+OLD, NEW, THIRD = KEYS
+
+
+def rotate(agent, old=OLD, new=NEW):
+    for action in (f"-install={new}", f"-use={new}", f"-remove={old}"):
+        agent.ask("keys", action)
+
+
+def keys_of(agent):
+    listed = agent.ask("keys", "-list").stdout
+    return [key for key in KEYS if key in listed]
+
+
+def restart(agent, *flags):
+    agent.stop(signal.SIGKILL)
+    agent.flags = list(flags) or agent.flags
+    agent.start()
+
+
+class StoredKeys(unittest.TestCase):
+    def test_a_rotation_lasts_whatever_the_source_of_the_key(self):
+        with (Agent("a", "-encrypt", OLD) as a,
+              Agent("b", "-join", a.address, env={"GOSSIPOD_KEY": OLD}) as b,
+              Agent("c", "-join", a.address, "-snapshot=snapshot", files={"gossipod.key": OLD},
+                    env={"CREDENTIALS_DIRECTORY": "."}) as c):
+            for name in "bc":
+                a.wait_for_status(name)
+            self.assertEqual(list(a.folder.glob("home/*/keys-*")), [])
+            rotate(a)
+            for agent in (a, b, c):
+                agent.stop(signal.SIGKILL)
+            for agent in (a, b, c):
+                agent.start()
+            self.assertIn(f"{NEW}  [3/3]", c.ask("keys", "-list").stdout)
+            self.assertEqual(keys_of(c), [NEW])
+            (in_state_folder,) = a.folder.glob("home/gossipod/keys-a-*.json")
+            for stored in (in_state_folder, c.folder / "snapshot.keys"):
+                self.assertEqual(stored.stat().st_mode & 0o777, 0o600)
+                self.assertEqual(stored.read_text(), (ROOT / "tests/released/keys.1").read_text())
+
+    def test_stored_keys_count_until_a_key_is_new(self):
+        with Agent("a", "-encrypt", OLD) as a:
+            rotate(a)
+            restart(a, "-encrypt", THIRD)
+            self.assertEqual(keys_of(a), [THIRD])
+            restart(a, "-encrypt", OLD)
+            rotate(a, NEW, THIRD)
+            for configured in KEYS:
+                restart(a, "-encrypt", configured)
+                self.assertEqual(keys_of(a), [THIRD])
+
+    def test_a_new_snapshot_or_keyring_file_undoes_no_rotation(self):
+        with Agent("a", env={"GOSSIPOD_KEY": OLD}) as a:
+            rotate(a)
+            for flag in ("-snapshot=snapshot", "-keyring-file=ring"):
+                restart(a, flag)
+                self.assertEqual(keys_of(a), [NEW])
+
+    def test_format_1_opens_and_a_damaged_file_stops_the_start(self):
+        stored = (ROOT / "tests/released/keys.1").read_text()
+        with Agent("a", "-encrypt", OLD, "-snapshot=s", files={"s.keys": stored}) as a:
+            self.assertEqual(keys_of(a), [NEW])
+            a.stop()
+            for text in ("", stored[:40], stored.replace(": 1,", ": 2,"), json.dumps([NEW])):
+                a.write("s.keys", text)
+                a.start(ready=False)
+                self.assertEqual(a.wait(), 1)
+                self.assertIn("s.keys", a.output())
+
+    def test_a_change_that_cannot_be_stored_is_refused(self):
+        for home in ("", "/dev/null"):
+            with Agent("a", "-encrypt", OLD,
+                       env={"HOME": home, "XDG_STATE_HOME": "", "STATE_DIRECTORY": ""}) as a:
+                done = a.ask("keys", "-install", NEW, check=False)
+                self.assertEqual(done.returncode, 1)
+                self.assertIn("keyring_file", done.stderr)
+                self.assertEqual(keys_of(a), [OLD])
+
+    def test_a_fleet_member_keeps_a_rotation(self):
+        with Agent("a", "-encrypt", OLD) as a:
+            def join_and_leave(meanwhile):
+                member = Process(
+                    ["env", f"XDG_STATE_HOME={a.folder}", f"GOSSIPOD_KEY={OLD}", OURS, "run",
+                     "--fleet", "--name=web", f"--bind={address}", f"--join={a.address}", "--",
+                     "cat"], "web")
+                self.addCleanup(member.close)
+                a.wait_for_status("web")
+                meanwhile(a)
+                member.signal(signal.SIGTERM)
+                member.exit_code()
+                a.wait_for_status("web", "left")
+
+            address = free_address()
+            join_and_leave(rotate)
+            join_and_leave(lambda agent: self.assertEqual(keys_of(agent), [NEW]))
+
+
+class AbsentMembers(unittest.TestCase):
+    def assert_refused(self, agent, *words):
+        done = agent.ask("keys", *words, check=False)
+        self.assertEqual(done.returncode, 1)
+        self.assertRegex(done.stderr, "could not return afterwards: bert.*-force")
+
+    def test_use_and_remove_name_a_failed_member(self):
+        with (Agent("a", "-encrypt", OLD, "-profile=local", "-snapshot=snapshot") as a,
+              Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address) as bert):
+            a.wait_for_status("bert")
+            bert.stop(signal.SIGKILL)
+            a.wait_for_status("bert", "failed")
+            a.ask("keys", "-install", NEW)
+            self.assert_refused(a, "-use", NEW)
+            self.assert_refused(a, "-remove", NEW)
+            self.assertRegex(a.ask("keys", "-list").stdout, f"{OLD}.*primary on 1")
+            a.stop()
+            a.start()  # now only the snapshot lists bert
+            self.assert_refused(a, "-use", NEW)
+            a.ask("keys", "-force", "-remove", NEW)
+            a.ask("force-leave", "bert")
+            rotate(a)
+
+
+class KeysOnTheHost(unittest.TestCase):
+    def test_a_keyring_file_is_closed_to_others(self):
+        with Agent("a", "-keyring-file=ring", files={"ring": [OLD]}) as a:
+            ring = a.folder / "ring"
+            ring.chmod(0o644)
+            a.ask("keys", "-install", NEW)
+            self.assertEqual(ring.stat().st_mode & 0o777, 0o640)
+            ring.chmod(0o606)
+            os.link(ring, a.folder / "link")  # so it is overwritten in place
+            a.ask("keys", "-install", THIRD)
+            self.assertEqual(ring.stat().st_mode & 0o777, 0o600)
+
+    def test_keygen_closes_its_file_to_others(self):
+        with tempfile.NamedTemporaryFile() as file:
+            os.chmod(file.name, 0o644)
+            subprocess.run([OURS, "keygen"], stdout=file, timeout=PATIENCE, check=True)
+            self.assertEqual(os.stat(file.name).st_mode & 0o777, 0o600)
+            self.assertEqual(len(Path(file.name).read_text()), 45)
+
+    def test_a_client_hides_its_secrets_and_reads_a_key_from_stdin(self):
+        with Agent("a", "-encrypt", OLD, config={"rpc_auth": "hunter2"}) as a:
+            def client(*words):
+                return self.enterContext(subprocess.Popen(
+                    [OURS, "keys", f"-rpc-addr={a.rpc}", "-rpc-auth", "hunter2", *words],
+                    stdin=subprocess.PIPE, stdout=subprocess.DEVNULL))
+
+            def arguments(process):
+                return Path(f"/proc/{process.pid}/cmdline").read_text()
+
+            reading = client("-install", "-")
+            wait_until(lambda: "\0xxxxxxx\0" in arguments(reading), "the token to be hidden")
+            reading.communicate(f"{NEW}\r\n".encode(), PATIENCE)
+            self.assertEqual(reading.returncode, 0)
+            a.signal(signal.SIGSTOP)
+            waiting = client(f"--use={NEW}")
+            wait_until(lambda: f"--use={'x' * len(NEW)}" in arguments(waiting), "a hidden key")
+            a.signal(signal.SIGCONT)
+            self.assertEqual(waiting.wait(PATIENCE), 0)
