@@ -13,6 +13,8 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   snapshot.replay(as_text(input.run()));
   GOSSIPOD_ASSERT(again.replay(snapshot.text()).skipped == 0);
   GOSSIPOD_ASSERT(again.event_time == snapshot.event_time);
+  GOSSIPOD_ASSERT(again.seen_events.through() == snapshot.seen_events.through());
+  GOSSIPOD_ASSERT(again.seen_events.recent() == snapshot.seen_events.recent());
 
   serf::test::LoneMachine lone{
       {.tombstone_timeout = 1min, .member_coalescing = {3s, 1s}, .user_coalescing = {3s, 1s}},

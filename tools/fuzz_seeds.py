@@ -205,6 +205,7 @@ def commands():
 def serf_steps():
     """A snapshot, then a step of fuzz_serf.cc with each recorded message."""
     yield run((ROOT / "tests" / "released" / "snapshot.1").read_bytes())
+    yield run((ROOT / "tests" / "released" / "snapshot.2").read_bytes())
     steps = {"pushPull": b"\1", "tags": b"\2", "coordinate": b"\4", "keyResponse": b"\x17\0\0\x28"}
     file = load("serf.json")
     for case, data in each_hex(file["cases"] + file["hostile"]):

@@ -9,6 +9,8 @@
 #include <string>
 #include <utility>
 #include <vector>
+
+#include "serf/seen_messages.h"
 #include "swim/common/fifo.h"
 
 namespace gossipod::serf {
@@ -22,6 +24,8 @@ class Coalescer {
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   [[nodiscard]] std::optional<Event> poll() { return ready_.pop(); }
+  // The user events that are no longer buffered, including replaced ones, since the last call.
+  [[nodiscard]] std::vector<MessageKey> take_released() { return std::exchange(released_, {}); }
 
  private:
   struct Window {
@@ -42,6 +46,7 @@ class Coalescer {
   std::map<std::string, std::pair<Event::Kind, Member>> members_;
   std::map<std::string, std::pair<Event::Kind, Member>> emitted_;  // last event, until reaped
   std::map<std::string, std::vector<Event>> users_;
+  std::vector<MessageKey> buffered_, released_;
   swim::Fifo<Event, 512> ready_;
 };
 

@@ -145,7 +145,7 @@ void Context::record(Snapshot::Clock clock, LamportTime used) {
   LamportTime& recorded = recorded_[static_cast<std::size_t>(clock)];
   if (used <= recorded) return;
   recorded = used;
-  // Of a stream of events, only the last needs a line.
+  // Of a stream of events, only the last needs a line for the clock.
   if (clock == Snapshot::Clock::event) {
     has_unwritten_event_ = true;
   } else {
@@ -153,8 +153,20 @@ void Context::record(Snapshot::Clock clock, LamportTime used) {
   }
 }
 
-void Context::write_event_clock() {
+void Context::record_seen(Snapshot::Clock clock, MessageKey key) {
+  if (!options.snapshot_path.empty()) snapshot_lines += Snapshot::seen_line(clock, key);
+  record(clock, key.ltime);
+}
+
+void Context::record_events_through(LamportTime ltime) {
+  if (ltime == 0) return;
+  snapshot_lines += Snapshot::seen_through_line(Snapshot::Clock::event, ltime);
+  record(Snapshot::Clock::event, ltime);
+}
+
+void Context::write_events() {
   constexpr auto clock = Snapshot::Clock::event;
+  for (const MessageKey key : events.take_released()) record_seen(clock, key);
   if (!std::exchange(has_unwritten_event_, false)) return;
   snapshot_lines += Snapshot::line(clock, recorded_[static_cast<std::size_t>(clock)]);
 }

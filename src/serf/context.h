@@ -65,7 +65,15 @@ class Context {
   void drop(std::string_view what, std::string_view reason);
   void record(std::string_view name, const Endpoint& at, Status status);
   void record(Snapshot::Clock clock, LamportTime used);
-  void write_event_clock();  // to `snapshot_lines`
+  void record_seen(Snapshot::Clock clock, MessageKey key);
+  void record_events_through(LamportTime ltime);
+  // The snapshot has this time already, and no lower one may follow it.
+  void resume(Snapshot::Clock clock, LamportTime recorded) {
+    recorded_[static_cast<std::size_t>(clock)] = recorded;
+  }
+  // Adds the delivered events and their clock to `snapshot_lines`. An event counts once it has left
+  // the coalescer, so that other members replay it if this process is killed before.
+  void write_events();
 
   const Config config;  // without keys
   const Options options;

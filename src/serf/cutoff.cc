@@ -18,7 +18,8 @@ void Cutoff::skip_multicast_to(TimePoint now, LamportTime ltime) {
   multicast_skipped_at_ = std::min(now, skippable_until_);
 }
 
-Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
+Cutoff::Verdict Cutoff::judge(MessageKey key, const Copy& copy) const {
+  const LamportTime ltime = key.ltime;
   if (copy.path == Path::local) return Verdict::deliver;
   // Multicast itself drops what was sent before the start.
   if (copy.path == Path::multicast) {
@@ -26,7 +27,7 @@ Cutoff::Verdict Cutoff::judge(LamportTime ltime, const Copy& copy) const {
         ltime < multicast_skipped_to_ && copy.age && copy.age->sending.at <= multicast_skipped_at_;
     return skipped ? Verdict::ignore : Verdict::deliver;
   }
-  if (ltime < skipped_to_) return Verdict::ignore;
+  if (skipped_.contains(key)) return Verdict::ignore;
   // Multicast brings nothing from before the start, not even for a replay.
   if (has_multicast_ && copy.is_left_to_multicast() && copy.age &&
       copy.age->sending.at >= started_) {

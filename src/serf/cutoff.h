@@ -5,11 +5,12 @@
 
 #include <gossipod/serf/types.h>
 
-#include <algorithm>
 #include <cstdint>
 #include <optional>
+#include <utility>
 
 #include "serf/copy.h"
+#include "serf/seen_messages.h"
 
 namespace gossipod::serf {
 
@@ -29,8 +30,9 @@ class Cutoff {
 
   // Messages from before the start are wanted, unless they are skipped.
   void allow_replay() { replays_ = true; }
-  // Ignores everything before `ltime` that gossip or a push-pull brings.
-  void skip_to(LamportTime ltime) { skipped_to_ = std::max(skipped_to_, ltime); }
+  // These two ignore messages if gossip or a push-pull brings them.
+  void skip_seen(SeenMessages by_earlier_process) { skipped_ = std::move(by_earlier_process); }
+  void skip_through(LamportTime ltime) { skipped_.add_through(ltime); }
   void on_join_call(TimePoint now);
   // Also ignores what multicast brings, if it is before `ltime` and was sent before now, and not
   // long after the call.
@@ -39,15 +41,17 @@ class Cutoff {
   [[nodiscard]] bool may_skip(TimePoint sent_at) const { return sent_at <= skippable_until_; }
   // A peer's clock. What the first peer has seen counts as old, unless its age shows otherwise.
   void on_peer_clock(LamportTime ltime) { first_clock_ = first_clock_.value_or(ltime); }
+  // True if the next peer's clock decides which messages are old.
+  [[nodiscard]] bool awaits_peer_clock() const { return !first_clock_ && !replays_; }
 
-  [[nodiscard]] Verdict judge(LamportTime ltime, const Copy& copy) const;
+  [[nodiscard]] Verdict judge(MessageKey key, const Copy& copy) const;
 
  private:
   TimePoint started_;
   bool has_multicast_;
   Duration push_pull_delay_max_;
   bool replays_ = false;
-  LamportTime skipped_to_ = 0;
+  SeenMessages skipped_;
   LamportTime multicast_skipped_to_ = 0;
   TimePoint multicast_skipped_at_{};
   TimePoint skippable_until_{};

@@ -49,7 +49,8 @@ History::Verdict History::add(LamportTime clock, LamportTime ltime, std::string_
   // Members without multicast depend on every member forwarding the gossiped copy.
   const Verdict verdict{.deliver = wanted && (multicast || !seen.delivered),
                         .forward = path == Path::gossip && !seen.forwarded,
-                        .shares_ltime = slot.size() > 1};
+                        .shares_ltime = slot.size() > 1,
+                        .is_first_copy = first};
   seen.delivered = seen.delivered || wanted;
   seen.forwarded = seen.forwarded || verdict.forward || (first && !multicast);
   if (first) {

@@ -33,6 +33,7 @@ class History {
     bool forward = false;
     bool too_old = false;
     bool shares_ltime = false;  // with another message
+    bool is_first_copy = false;
   };
 
   // `clock` must already have witnessed `ltime`. A copy that is not `wanted` is only remembered.

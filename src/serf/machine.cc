@@ -81,7 +81,7 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
       events_{context_, event_broadcaster_, snapshot},
-      queries_{context_, query_broadcaster_, roster_, snapshot.query_time,
+      queries_{context_, query_broadcaster_, roster_, snapshot,
                [this](Event query) { on_query(std::move(query)); }} {
   if (options.coordinates) ack_ = encode_coordinate(vivaldi_.own());
   settle(now);
@@ -241,6 +241,12 @@ void Machine::on_query(Event query) {
   context_.drop("query", "unknown internal query");
 }
 
+bool Machine::lists_snapshot_peer(const State& state) const {
+  return std::ranges::any_of(items(state.status_times), [&](const auto& member) {
+    return context_.snapshot_peers.contains(std::string{member.first});
+  });
+}
+
 void Machine::merge(Bytes remote, bool we_join) {
   const auto state = decode<State>(remote);
   if (!state) return context_.drop("state", "malformed, or not sent by a Serf node");
@@ -253,6 +259,8 @@ void Machine::merge(Bytes remote, bool we_join) {
       skip = one.skip;
       one.skip = std::min(one.skip, Skip::history);  // for the replies of its other seeds
     }
+    // A member that returns to its cluster is not new to it, and its snapshot shows what it lacks.
+    if (skip && lists_snapshot_peer(*state)) skip = Skip::nothing;
   }
   // By gossip alone, a key change from before the first join could arrive after the next one. A
   // seed does not do this, because a removal could make its reply unreadable.
@@ -283,7 +291,7 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
 
 // Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
 void Machine::leave(Done done, Peers peers) {
-  context_.write_event_clock();
+  context_.write_events();
   if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;

@@ -76,7 +76,7 @@ class Machine final : private swim::Delegate {
   // The node's events, except Serf's messages and the outcomes of internal operations.
   [[nodiscard]] std::optional<swim::Event> poll_node_event() { return node_events_.pop(); }
   [[nodiscard]] std::string take_snapshot_lines() {
-    context_.write_event_clock();
+    context_.write_events();
     return std::exchange(context_.snapshot_lines, {});
   }
 
@@ -120,6 +120,7 @@ class Machine final : private swim::Delegate {
   void flush_broadcasters();
   [[nodiscard]] bool awaits_first_join() const;
   void on_query(Event query);
+  [[nodiscard]] bool lists_snapshot_peer(const State& state) const;
   void merge(Bytes remote, bool we_join);
   void end_leave_gap();
   void leave_swim();

@@ -49,13 +49,14 @@ bool has_large_filters(const Query& query) {
 }  // namespace
 
 Queries::Queries(Context& context, Broadcaster& broadcaster, const Roster& roster,
-                 LamportTime remembered, std::function<void(Event)> on_query)
+                 const Snapshot& snapshot, std::function<void(Event)> on_query)
     : context_{context},
       broadcaster_{broadcaster},
       roster_{roster},
       on_query_{std::move(on_query)} {
-  clock_.advance_to(remembered + 1);
-  cutoff_.skip_to(clock_.time());
+  clock_.advance_to(snapshot.query_time + 1);
+  context_.resume(Snapshot::Clock::query, snapshot.query_time);
+  cutoff_.skip_seen(snapshot.seen_queries);
 }
 
 void Queries::merge(const State& state) {
@@ -148,7 +149,8 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
       !clock_.witness(query.ltime)) {
     return context_.drop("query", "invalid source, filters or Lamport time");
   }
-  const Cutoff::Verdict cut = cutoff_.judge(query.ltime, copy);
+  const MessageKey key{query.ltime, query.id};
+  const Cutoff::Verdict cut = cutoff_.judge(key, copy);
   if (cut == Cutoff::Verdict::ignore) return;
   // As in Serf, a query without an age is run even if it precedes the join. But a spare copy of a
   // multicast query is left to multicast.
@@ -169,7 +171,7 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
   context_.adopt(encoded, query.rest, copy, deadline);
   ++context_.stats.queries;
   context_.last_message_at = context_.now;
-  context_.record(Snapshot::Clock::query, query.ltime);
+  context_.record_seen(Snapshot::Clock::query, key);
   if (deadline >= context_.now &&
       std::ranges::all_of(items(query.filters), [&](Bytes filter) { return passes(filter); })) {
     // The seed's gossip can overtake its reply, so the roster may grow before the join is complete.

@@ -42,8 +42,8 @@ class Queries {
   using OnReply = std::function<void(std::optional<Reply>)>;
 
   // `on_query` receives the queries whose filters match this node.
-  Queries(Context& context, Broadcaster& broadcaster, const Roster& roster, LamportTime remembered,
-          std::function<void(Event)> on_query);
+  Queries(Context& context, Broadcaster& broadcaster, const Roster& roster,
+          const Snapshot& snapshot, std::function<void(Event)> on_query);
 
   Result<void> ask(std::string_view name, std::string_view payload, const QueryOptions& options,
                    OnReply on_reply);

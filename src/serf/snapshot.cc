@@ -15,6 +15,8 @@ constexpr std::string_view alive_prefix = "alive: ", gone_prefix = "not-alive: "
                            failed_prefix = "# failed: ", obsolete_prefix = "coordinate: ";
 constexpr std::array<std::string_view, 3> clock_prefixes{
     "clock: ", "event-clock: ", "query-clock: "};
+// With the format version. A reader that skips these lines falls back to the clocks.
+constexpr std::string_view seen_event_prefix = "# v2 event: ", seen_query_prefix = "# v2 query: ";
 
 bool strip(std::string_view& text, std::string_view start) {
   if (!text.starts_with(start)) return false;
@@ -39,12 +41,52 @@ bool read_time(LamportTime& time, std::string_view text) {
   return value.has_value();
 }
 
+// A time that the lines before it do not list is from Serf or format 1, which have only the clock.
+bool read_clock(LamportTime& time, SeenMessages& seen, std::string_view text) {
+  if (!read_time(time, text)) return false;
+  if (time != seen.latest()) {
+    seen = {};
+    seen.add_through(time);
+  }
+  return true;
+}
+
+bool read_seen(LamportTime& time, SeenMessages& seen, std::string_view text) {
+  const auto ltime = parse_number<LamportTime>(take_until(text, ' '));
+  if (!ltime || *ltime >= LamportClock::latest) return false;
+  if (const auto mark = parse_number<std::uint32_t>(trimmed(text))) {
+    seen.add({*ltime, *mark});
+  } else {
+    seen.add_through(*ltime);  // "all", and the safe reading of a damaged mark
+  }
+  time = seen.latest();
+  return true;
+}
+
+std::string seen_text(Snapshot::Clock clock, const SeenMessages& seen) {
+  if (seen.recent().empty()) return {};
+  std::string lines = Snapshot::seen_through_line(clock, seen.through());
+  for (const MessageKey key : seen.recent()) lines += Snapshot::seen_line(clock, key);
+  return lines;
+}
+
+std::string seen_line_start(Snapshot::Clock clock, LamportTime ltime) {
+  return std::string{clock == Snapshot::Clock::event ? seen_event_prefix : seen_query_prefix} +
+         std::to_string(ltime);
+}
+
 bool read_line(Snapshot& snapshot, std::string_view line) {
   if (strip(line, alive_prefix)) return read_member(snapshot, line, false);
   if (strip(line, failed_prefix)) return read_member(snapshot, line, true);
   if (strip(line, clock_prefixes[0])) return read_time(snapshot.member_time, line);
-  if (strip(line, clock_prefixes[1])) return read_time(snapshot.event_time, line);
-  if (strip(line, clock_prefixes[2])) return read_time(snapshot.query_time, line);
+  if (strip(line, clock_prefixes[1]))
+    return read_clock(snapshot.event_time, snapshot.seen_events, line);
+  if (strip(line, clock_prefixes[2]))
+    return read_clock(snapshot.query_time, snapshot.seen_queries, line);
+  if (strip(line, seen_event_prefix))
+    return read_seen(snapshot.event_time, snapshot.seen_events, line);
+  if (strip(line, seen_query_prefix))
+    return read_seen(snapshot.query_time, snapshot.seen_queries, line);
   if (strip(line, gone_prefix)) {
     // Trailing spaces may be part of the name, or may have been added by an editor.
     if (snapshot.members.erase(std::string{line}) == 0) {
@@ -58,9 +100,10 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
 }
 
 bool is_truncated_line(std::string_view tail) {
-  const std::array prefixes{alive_prefix,      gone_prefix,         failed_prefix,
-                            obsolete_prefix,   clock_prefixes[0],   clock_prefixes[1],
-                            clock_prefixes[2], Snapshot::leave_line};
+  const std::array prefixes{alive_prefix,        gone_prefix,       failed_prefix,
+                            obsolete_prefix,     clock_prefixes[0], clock_prefixes[1],
+                            clock_prefixes[2],   seen_event_prefix, seen_query_prefix,
+                            Snapshot::leave_line};
   return std::ranges::any_of(prefixes, [&](std::string_view prefix) {
     return prefix.starts_with(tail.substr(0, prefix.size()));
   });
@@ -100,6 +143,7 @@ std::string Snapshot::text() const {
   for (const auto& [name, known] : members) {
     all += line(name, known.endpoint, known.failed ? Status::failed : Status::alive);
   }
+  all += seen_text(Clock::event, seen_events) + seen_text(Clock::query, seen_queries);
   return all + line(Clock::member, member_time) + line(Clock::event, event_time) +
          line(Clock::query, query_time);
 }
@@ -115,6 +159,14 @@ std::string Snapshot::line(std::string_view name, const Endpoint& at, Status sta
 
 std::string Snapshot::line(Clock clock, LamportTime used) {
   return std::string{clock_prefixes[static_cast<std::size_t>(clock)]} + std::to_string(used) + '\n';
+}
+
+std::string Snapshot::seen_line(Clock clock, MessageKey key) {
+  return seen_line_start(clock, key.ltime) + ' ' + std::to_string(key.mark) + '\n';
+}
+
+std::string Snapshot::seen_through_line(Clock clock, LamportTime ltime) {
+  return seen_line_start(clock, ltime) + " all\n";
 }
 
 }  // namespace gossipod::serf

@@ -1,5 +1,5 @@
 // Snapshot: the state that survives a restart, and its line format. Later lines override earlier
-// ones. The format is Serf's, plus "# failed:" lines, which Serf treats as comments.
+// ones. The format is Serf's, plus lines that Serf treats as comments (docs/wire.md).
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -8,6 +8,8 @@
 #include <map>
 #include <string>
 #include <string_view>
+
+#include "serf/seen_messages.h"
 
 namespace gossipod::serf {
 
@@ -36,11 +38,15 @@ struct Snapshot {
   // Returns an empty string if the name is empty or contains a line break.
   [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status);
   [[nodiscard]] static std::string line(Clock clock, LamportTime used);
+  // For events and queries. The line of their clock must follow, with the latest time of these.
+  [[nodiscard]] static std::string seen_line(Clock clock, MessageKey key);
+  [[nodiscard]] static std::string seen_through_line(Clock clock, LamportTime ltime);
   static constexpr std::string_view leave_line = "leave\n";
 
   bool rejoin_after_leave = false;
   std::map<std::string, Known> members{};
   LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last values used
+  SeenMessages seen_events{}, seen_queries{};
 };
 
 }  // namespace gossipod::serf

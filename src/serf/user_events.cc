@@ -11,7 +11,8 @@ namespace gossipod::serf {
 UserEvents::UserEvents(Context& context, Broadcaster& broadcaster, const Snapshot& snapshot)
     : context_{context}, broadcaster_{broadcaster} {
   clock_.advance_to(snapshot.event_time + 1);
-  skip_to(clock_.time());
+  context_.resume(Snapshot::Clock::event, snapshot.event_time);
+  cutoff_.skip_seen(snapshot.seen_events);
   // The snapshot shows which events are new, including those sent while the member was down.
   if (snapshot.is_used()) allow_replay();
 }
@@ -53,14 +54,17 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
   const auto known = copy.sending() || copy.is_stale_multicast()
                          ? std::nullopt
                          : history_.sent_at(event.ltime, event.name, as_text(event.payload));
-  const Cutoff::Verdict cut = cutoff_.judge(event.ltime, known ? Copy::of(copy.path, known) : copy);
-  // Also if it is not delivered, so that it is not replayed after a restart.
-  context_.record(Snapshot::Clock::event, event.ltime);
+  const auto key = MessageKey::of_event(event.ltime, event.name, event.payload);
+  const Cutoff::Verdict cut = cutoff_.judge(key, known ? Copy::of(copy.path, known) : copy);
   if (cut == Cutoff::Verdict::ignore) return {};
   const History::Verdict verdict =
       history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload), copy,
                    cut == Cutoff::Verdict::deliver);
-  if (!verdict.deliver) return verdict;
+  if (!verdict.deliver) {
+    // It must not be replayed after a restart either.
+    if (verdict.is_first_copy) context_.record_seen(Snapshot::Clock::event, key);
+    return verdict;
+  }
   context_.last_message_at = context_.now;
   ++context_.stats.events;
   context_.emit({.kind = Event::Kind::user,
@@ -74,8 +78,8 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
 // Also recorded in the snapshot, so that the skipped events are not delivered after a restart.
 void UserEvents::skip_to(LamportTime ltime) {
   if (ltime == 0 || ltime > clock_.time()) return;
-  cutoff_.skip_to(ltime);
-  context_.record(Snapshot::Clock::event, ltime - 1);
+  cutoff_.skip_through(ltime - 1);
+  context_.record_events_through(ltime - 1);
 }
 
 std::string UserEvents::write(State& state) const {
@@ -97,6 +101,9 @@ std::string UserEvents::write(State& state) const {
 void UserEvents::merge(const State& state, Skip skip) {
   clock_.advance_to(state.event_time);
   if (state.event_time <= clock_.time()) {
+    // This peer may no longer have the old events, and a restart must not get them from another.
+    if (cutoff_.awaits_peer_clock() && state.event_time > 0)
+      context_.record_events_through(state.event_time - 1);
     cutoff_.on_peer_clock(state.event_time);
     if (skip == Skip::everything) cutoff_.skip_multicast_to(context_.now, state.event_time);
   }

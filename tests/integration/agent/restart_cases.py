@@ -50,6 +50,22 @@ class Snapshot(unittest.TestCase):
         b.ask("join", a.address)
         self.check_only_new_events_run(a, b)
 
+    def test_events_that_it_sent_while_cut_off_hide_none_of_the_cluster(self):
+        a, b = self.first_host()
+        a.stop()
+        for event in "456":
+            b.ask("event", "-coalesce=false", event)
+        b.signal(signal.SIGSTOP)
+        a.start()
+        for event in "xyz":
+            a.ask("event", "-coalesce=false", event)
+        wait_until(lambda: "z" in a.read("ran"), "its own events")
+        a.stop()
+        b.signal(signal.SIGCONT)
+        a.start()
+        wait_until(lambda: len(a.read("ran").split()) >= 9, lambda: a.read("ran"))
+        self.assertEqual(sorted(a.read("ran").split()), [*"123456xyz"])
+
     def test_agents_that_stop_together_find_each_other_again(self):
         with Agent("a", "-snapshot=snap") as a, Agent("b", "-snapshot=snap") as b:
             b.ask("join", a.address)

@@ -1,7 +1,10 @@
 // The snapshot: state that survives a restart.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 #include "folder.h"
+#include "lone_machine.h"
 #include "serf/snapshot.h"
 #include "virtual_fleet.h"
 
@@ -24,6 +27,16 @@ class SerfSnapshot : public VirtualFleet {
     EXPECT_EQ(snapshot.replay(read_file(path)).skipped, 0U);
     return snapshot;
   }
+  void cut_off_third() {
+    for (const int i : {1, 2}) loop->cut_both_ways(seen(3, 3).endpoint, seen(i, i).endpoint);
+    pass(2min);
+  }
+  Texts user_events_of(int i) {
+    Texts all = events_of(i);
+    std::erase_if(all, [](const std::string& text) { return !text.starts_with("user "); });
+    std::ranges::sort(all);
+    return all;
+  }
   const Folder folder;
   const std::string path = folder / "snapshot";
   const std::string released = read_file(GOSSIPOD_RELEASED "/snapshot.1");
@@ -38,6 +51,127 @@ TEST_F(SerfSnapshot, ReadsTheFirstReleasedFormat) {
   options.snapshot_path = path;
   const Stats stats = start(1).stats();
   EXPECT_EQ(std::tuple(stats.member_time, stats.event_time, stats.query_time), std::tuple(6, 3, 2));
+}
+
+TEST_F(SerfSnapshot, ReadsTheSecondFormat) {
+  write_file(path, read_file(GOSSIPOD_RELEASED "/snapshot.2"));
+  Snapshot compacted;
+  compacted.replay(on_disk().text());
+  for (const Snapshot& snapshot : {on_disk(), compacted}) {
+    LoneMachine lone{{}, snapshot};
+    lone.mark_alive("b", 2);
+    EXPECT_FALSE(lone.receive(UserEvent{2, "other"}));
+    EXPECT_FALSE(lone.receive(UserEvent{4, "deploy", as_bytes("v1")}));
+    EXPECT_TRUE(lone.receive(UserEvent{3, "other"}));
+    EXPECT_TRUE(lone.receive(UserEvent{4, "deploy", as_bytes("v2")}));
+    const Endpoint sender = LoneMachine::at(2);
+    Query query{.ltime = 2,
+                .id = 77,
+                .address = sender.address(),
+                .port = sender.port,
+                .timeout_ns = 5'000'000'000,
+                .name = "load"};
+    EXPECT_FALSE(lone.receive(query));
+    query.ltime = 1;
+    EXPECT_TRUE(lone.receive(query));
+    EXPECT_EQ(lone.machine.stats().queries, 1U);
+    EXPECT_EQ(lone.machine.take_snapshot_lines().find("-clock: "), std::string::npos);
+  }
+}
+
+TEST_F(SerfSnapshot, AClockThatSerfHasAppendedCoversAllEarlierEvents) {
+  write_file(path, read_file(GOSSIPOD_RELEASED "/snapshot.2") + "event-clock: 6\n");
+  EXPECT_TRUE(on_disk().seen_events.contains({3, 1}));
+  EXPECT_TRUE(on_disk().seen_events.contains({6, 1}));
+  EXPECT_FALSE(on_disk().seen_events.contains({7, 1}));
+}
+
+TEST_F(SerfSnapshot, EventsSentWhileCutOffHideNoneOfTheCluster) {
+  for (const bool calls_join : {false, true}) {
+    nodes.clear();
+    options = {};
+    write_file(path, "");
+    start_three();
+    EXPECT_TRUE(n(1).event("handled", ""));
+    pass(1s);
+    cut_off_third();
+    for (const char* payload : {"1", "2", "3"}) {
+      EXPECT_TRUE(n(3).event("deploy", std::string{"own "} + payload));
+      EXPECT_TRUE(n(1).event("deploy", payload));
+    }
+    pass(2min);
+    start(3);
+    start(3);
+    loop->heal_all();
+    if (calls_join) join(3);
+    pass(2min);
+    EXPECT_EQ(user_events_of(3), (Texts{"user deploy 1", "user deploy 2", "user deploy 3"}));
+    start(3);
+    pass(2min);
+    EXPECT_EQ(user_events_of(3), Texts{});
+  }
+}
+
+TEST_F(SerfSnapshot, QueriesSentWhileCutOffHideNoneOfTheCluster) {
+  options.snapshot_path = path;
+  start(1);
+  for (int i = 0; i < 3; ++i) EXPECT_TRUE(n(1).query("own", ""));
+  n(1).stop();
+  LoneMachine lone{{}, on_disk()};
+  const Endpoint sender = LoneMachine::at(2);
+  EXPECT_TRUE(lone.receive(Query{.ltime = 1,
+                                 .id = 5,
+                                 .address = sender.address(),
+                                 .port = sender.port,
+                                 .timeout_ns = 5'000'000'000,
+                                 .name = "load"}));
+}
+
+TEST_F(SerfSnapshot, AJoinToAnotherClusterStillSkipsItsEvents) {
+  start_three();
+  nodes.clear();
+  options = {};
+  start(4);
+  for (int i = 0; i < 3; ++i) EXPECT_TRUE(n(4).event("foreign", ""));
+  pass(10s);
+  options.snapshot_path = path;
+  start(3);
+  join(3, 4);
+  pass(2min);
+  EXPECT_EQ(user_events_of(3), Texts{});
+}
+
+TEST_F(SerfSnapshot, EventsFromBeforeTheFirstStartStayOld) {
+  start_cluster(1);
+  EXPECT_TRUE(n(1).event("old", ""));
+  pass(10s);
+  start(2);
+  join(2);  // it skips the event, and so cannot show it to n3
+  options.snapshot_path = path;
+  start(3);
+  join(2, 3);
+  pass(1s);
+  start(3);
+  join(3, 1);
+  pass(2min);
+  EXPECT_EQ(user_events_of(3), Texts{});
+}
+
+TEST_F(SerfSnapshot, AnEventThatIsBeingCoalescedIsReplayedAfterACrash) {
+  options.user_coalescing = {3s, 1s};
+  start_three();
+  for (const char* payload : {"1", "2"}) EXPECT_TRUE(n(1).event("deploy", payload, true));
+  EXPECT_TRUE(n(1).event("later", "", false));
+  pass(100ms);
+  const std::string at_crash = read_file(path);
+  n(3).stop();
+  write_file(path, at_crash);
+  // A push-pull does not say which events may be coalesced.
+  for (const Texts& expected : {Texts{"user deploy 1", "user deploy 2"}, Texts{}}) {
+    start(3);
+    pass(1min);
+    EXPECT_EQ(user_events_of(3), expected);
+  }
 }
 
 TEST_F(SerfSnapshot, LeaveClearsTheMembersUnlessRejoinIsSet) {
