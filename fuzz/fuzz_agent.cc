@@ -1,6 +1,6 @@
 // Parses the input as a config file, a keyring, a tags file, a maintenance file, a services tag,
-// a drain message and an mDNS packet. Every file error must name its line, and everything that is
-// encoded must decode again.
+// a drain message, a handler journal and an mDNS packet. Every JSON error must name its line, and
+// everything that is encoded must decode again.
 #include <gossipod/assert.h>
 #include <gossipod/bytes.h>
 
@@ -11,6 +11,7 @@
 #include "app/agent/config/tag_store.h"
 #include "app/agent/mdns/mdns_service.h"
 #include "app/agent/scripts/event_script.h"
+#include "app/agent/scripts/journal_format.h"
 #include "app/agent/services/maintenance_file.h"
 #include "app/services/drain_message.h"
 #include "app/services/service_tag.h"
@@ -64,6 +65,14 @@ void read_as_drain_message(std::string_view text) {
   GOSSIPOD_ASSERT(decode_drain_message(encode_drain_message(*message)) == message);
 }
 
+void read_as_journal(std::string_view bytes) {
+  const auto journal = decode_journal(bytes);
+  if (!journal) return;
+  const std::string compacted = encode_journal(journal->entries);
+  const auto again = decode_journal(compacted);
+  GOSSIPOD_ASSERT(again && !again->truncated && encode_journal(again->entries) == compacted);
+}
+
 void read_as_packet(std::string_view bytes) {
   const auto message = decode_dns(bytes);
   if (!message) return;
@@ -81,6 +90,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   read_as_files(as_text({data, size}));
   read_as_services(as_text({data, size}));
   read_as_drain_message(as_text({data, size}));
+  read_as_journal(as_text({data, size}));
   read_as_packet(as_text({data, size}));
   return 0;
 }

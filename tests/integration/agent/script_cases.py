@@ -133,9 +133,20 @@ class Scripts(unittest.TestCase):
             a.wait_for_line("truncated to 8192 bytes")
             a.wait_for_line("script output: .*200000$")
 
+    def test_a_response_is_whole_or_an_error(self):
+        with (with_scripts("query=head -c $(cat) /dev/zero | tr '\\0' x") as a,
+              Agent("b", "-join", a.address) as b):
+            def responses(size):
+                asked = b.ask("query", "-format=json", "-timeout=1s", "q", str(size))
+                return json.loads(asked.stdout)["Responses"]
+            self.assertEqual(len(wait_until(lambda: responses(2**20), "a response")["a"]), 2**20)
+            self.assertEqual(responses(2**20 + 1), {})
+            a.wait_for_line(r"\[ERR\] .*no response was sent.* limit of 1048576 bytes")
+
     def test_a_full_queue_drops_events_and_logs_it(self):
-        with with_scripts(",".join(["user"] * 4100) + f"={GATE}") as a:
-            send(a, "1")
-            a.wait_for_line("is 4096 events behind")
+        # Each run counts 8 KiB, so the queue holds 8,192.
+        with with_scripts(",".join(["user"] * 8200) + f"={GATE}", user_event_size_limit=9000) as a:
+            a.ask("event", "-coalesce=false", "1", "x" * (8192 - 512 - 1))
+            a.wait_for_line("is 64 MiB of events behind")
             a.write("gate", "")
-            a.wait_for_line("missed 4 events")
+            a.wait_for_line("missed 8 events")

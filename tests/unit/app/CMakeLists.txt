@@ -9,7 +9,7 @@ if(GOSSIPOD_WITH_ASIO)
 endif()
 gossipod_test(unit_app USES app LABELS unit threads SOURCES ${sources})
 
-set(sources agent/parts_test.cc agent/rpc/codec_test.cc)
+set(sources agent/journal_test.cc agent/parts_test.cc agent/rpc/codec_test.cc)
 set(links "")
 if(GOSSIPOD_WITH_OUTLETS)
   list(APPEND sources agent/catalog/history_test.cc agent/diagnostics/reach_test.cc
@@ -22,4 +22,6 @@ if(GOSSIPOD_WITH_OUTLETS)
 endif()
 if(GOSSIPOD_WITH_ASIO)
   gossipod_test(unit_agent USES app vectors LABELS unit golden SOURCES ${sources} LINKS ${links})
+  target_compile_definitions(unit_agent PRIVATE
+    GOSSIPOD_RELEASED="${PROJECT_SOURCE_DIR}/tests/released")
 endif()

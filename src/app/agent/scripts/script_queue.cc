@@ -8,31 +8,49 @@ namespace {
 
 bool is_membership_job(const ScriptJob& job) { return job.event && !job.event->members.empty(); }
 
+std::size_t job_bytes(const ScriptJob& job) {
+  if (is_membership_job(job)) return 0;
+  if (job.event)
+    return ScriptQueue::event_overhead + job.event->name.size() + job.event->payload.size();
+  std::size_t bytes = 0;
+  for (const ServiceChange& change : job.services) {
+    bytes += ScriptQueue::event_overhead + change.name.size() + change.node.size();
+    for (const auto* tags : {&change.tags_before, &change.tags_after}) {
+      for (const std::string& tag : *tags) bytes += sizeof(std::string) + tag.size();
+    }
+  }
+  return bytes;
+}
+
 }  // namespace
 
 bool ScriptQueue::push(ScriptJob job) {
   constexpr std::size_t batch_max = 256;
   Command& command = commands_[job.command];
+  const std::size_t bytes = job_bytes(job);
+  if (!command.entries.empty() && command.bytes + bytes > bytes_max) return false;
+  command.bytes += bytes;
   if (!job.event && command.entries.size() > (command.running ? 1U : 0U)) {
     ScriptJob& last = command.entries.back().job;
     if (!last.event && last.services.size() < batch_max) {
       last.services.insert(last.services.end(), job.services.begin(), job.services.end());
+      last.merged_numbers.push_back(job.event_number);
+      command.entries.back().bytes += bytes;
       return true;
     }
   }
   if (is_membership_job(job)) {
     ++command.membership_jobs;
     membership_events_.insert(job.event_number);
-  } else if (command.entries.size() - command.membership_jobs >= events_max) {
-    return false;
   }
-  command.entries.push_back({std::move(job), next_position_++});
+  command.entries.push_back({std::move(job), next_position_++, bytes});
   return true;
 }
 
 bool ScriptQueue::has_room_for_membership() const {
-  return std::ranges::all_of(
-      commands_, [](const auto& command) { return command.second.membership_jobs < events_max; });
+  return std::ranges::all_of(commands_, [](const auto& command) {
+    return command.second.membership_jobs < membership_events_max;
+  });
 }
 
 bool ScriptQueue::may_start(const Command& command) const {
@@ -62,6 +80,7 @@ void ScriptQueue::finish(const std::string& command) {
     membership_events_.erase(membership_events_.find(job.event_number));
   }
   finished.running = false;
+  finished.bytes -= finished.entries.front().bytes;
   finished.entries.pop_front();
   if (finished.entries.empty()) commands_.erase(command);
 }

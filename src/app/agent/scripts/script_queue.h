@@ -28,12 +28,16 @@ struct ScriptJob {
   std::uint64_t event_number = 0;                    // increases with each event
   std::chrono::steady_clock::time_point received{};  // a query's `remaining` counts from here
   std::vector<ServiceChange> services{};
+  std::vector<std::uint64_t> merged_numbers{};  // the event numbers of `services` after the first
+  bool restored = false;                        // an earlier process received the event
 };
 
 class ScriptQueue {
  public:
   // Per command. Membership events count separately, so that other events cannot displace them.
-  static constexpr std::size_t events_max = 4096;
+  static constexpr std::size_t membership_events_max = 4096;
+  static constexpr std::size_t bytes_max = std::size_t{64} << 20U;
+  static constexpr std::size_t event_overhead = 512;  // counts in addition to an event's content
 
   // Serial: one job at a time, in the order of push(). Applies to queued jobs too.
   void set_serial(bool serial) { serial_ = serial; }
@@ -53,10 +57,12 @@ class ScriptQueue {
   struct Entry {
     ScriptJob job;
     std::uint64_t position = 0;  // among all commands
+    std::size_t bytes = 0;
   };
   struct Command {
     std::deque<Entry> entries;  // never empty
     std::size_t membership_jobs = 0;
+    std::size_t bytes = 0;
     bool running = false;  // the first entry
   };
 

@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <gossipod/limits.h>
 
 #include <algorithm>
 #include <asio/posix/stream_descriptor.hpp>
@@ -21,6 +22,11 @@ constexpr std::chrono::seconds slow_script{1};
 constexpr std::chrono::seconds kill_grace_period{2};
 // How long open output delays the next script. Each event pays this if a handler starts daemons.
 constexpr std::chrono::milliseconds next_script_wait{100};
+constexpr std::size_t logged_output_max = 8192;
+
+bool is_query_job(const ScriptJob& job) {
+  return job.event && job.event->kind == serf::Event::Kind::query;
+}
 
 // Moves a pipe end from a Process to Asio.
 std::error_code adopt_pipe(asio::posix::stream_descriptor& stream, runtime::Fd pipe) {
@@ -44,9 +50,7 @@ std::error_code feed_script(asio::io_context& io, runtime::Fd pipe, std::string 
 // Keeps the tail of a script's stdout and stderr. It reads on after the run is complete, so that
 // background processes of the script get no SIGPIPE.
 struct ScriptRun::Output : std::enable_shared_from_this<Output> {
-  static constexpr std::size_t bytes_max = 8192;
-
-  explicit Output(asio::io_context& io) : readable{io} {}
+  Output(asio::io_context& io, std::size_t kept) : readable{io}, bytes_max{kept} {}
 
   void watch(std::weak_ptr<ScriptRun> owner) {
     readable.async_wait(
@@ -69,6 +73,7 @@ struct ScriptRun::Output : std::enable_shared_from_this<Output> {
   }
 
   asio::posix::stream_descriptor readable;
+  std::size_t bytes_max;
   std::string text;
   bool truncated = false;
 };
@@ -78,7 +83,8 @@ ScriptRun::ScriptRun(asio::io_context& io, Log& log, ScriptJob job, std::functio
       log_{log},
       job_{std::move(job)},
       on_change_{std::move(on_change)},
-      output_{std::make_shared<Output>(io)},
+      output_{std::make_shared<Output>(
+          io, is_query_job(job_) ? limits::serf_response_bytes_max : logged_output_max)},
       short_timer_{io},
       long_timer_{io} {}
 
@@ -193,20 +199,33 @@ void ScriptRun::after(asio::steady_timer& timer, Duration delay, std::function<v
   });
 }
 
-std::string ScriptRun::report() const {
-  const std::string& text = output_->text;
-  const bool failed = !failure_.empty();
-  if (output_->truncated) {
-    log_.warn(fmt::format("agent: Script '{}' generated too much output, truncated to {} bytes",
-                          job_.command, text.size()));
+std::string ScriptRun::report() {
+  // Background processes may keep the Output for long, and need no large buffer.
+  std::string text = std::exchange(output_->text, {});
+  output_->bytes_max = logged_output_max;
+  std::string failure = failure_;
+  if (failure.empty() && is_query_job(job_) && output_->truncated) {
+    failure = fmt::format("no response was sent, because its output exceeds the limit of {} bytes",
+                          limits::serf_response_bytes_max);
+  }
+  const bool failed = !failure.empty();
+  const bool responds = !failed && is_query_job(job_);
+  const std::string_view tail =
+      std::string_view{text}.substr(text.size() - std::min(text.size(), logged_output_max));
+  if (!responds && (output_->truncated || tail.size() < text.size())) {
+    log_.warn(fmt::format(
+        "agent: Script '{}' generated too much output, truncated to {} bytes in the log",
+        job_.command, tail.size()));
   }
   log_.write(failed && !text.empty() ? Log::Level::warn : Log::Level::debug,
              fmt::format("agent: Event '{}' script output: {}",
-                         job_.event ? to_string(job_.event->kind) : service_event, trimmed(text)));
+                         job_.event ? to_string(job_.event->kind) : service_event, trimmed(tail)));
   if (failed) {
-    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure_));
+    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure));
+    return {};
   }
-  return !failed && job_.event && job_.event->kind == serf::Event::Kind::query ? text : "";
+  if (!responds) text.clear();
+  return text;
 }
 
 }  // namespace gossipod::app::agent

@@ -37,8 +37,8 @@ class ScriptRun : public std::enable_shared_from_this<ScriptRun> {
   void start(const serf::Member& self, Duration timeout);
   // Call after SIGCHLD. Returns the script's duration, once, when it has exited.
   std::optional<Duration> reap();
-  // Logs the result. Returns the response to a query, or an empty string.
-  [[nodiscard]] std::string report() const;
+  // Call once. Logs the result. Returns the response to a query, or an empty string.
+  [[nodiscard]] std::string report();
 
   [[nodiscard]] State state() const { return state_; }
   [[nodiscard]] const ScriptJob& job() const { return job_; }

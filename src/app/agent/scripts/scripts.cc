@@ -2,9 +2,11 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <utility>
 
+#include "app/agent/scripts/handler_changes.h"
 #include "app/agent/scripts/script_run.h"
 
 namespace gossipod::app::agent {
@@ -16,10 +18,60 @@ bool is_expired_query(const ScriptJob& job) {
          std::chrono::steady_clock::now() - job.received > job.event->remaining;
 }
 
+std::string entry_title(const JournalEntry& entry) {
+  if (!entry.event) return fmt::format("{}:{}", service_event, entry.change.name);
+  const std::string kind = to_string(entry.event->kind);
+  return entry.event->members.empty() ? fmt::format("{}:{}", kind, entry.event->name) : kind;
+}
+
+std::size_t waiting_runs(const JournalEntries& entries) {
+  std::size_t count = 0;
+  for (const auto& [number, entry] : entries) {
+    count += static_cast<std::size_t>(
+        std::ranges::count(entry.handlers, Progress::waiting, &HandlerProgress::progress));
+  }
+  return count;
+}
+
 }  // namespace
 
 Scripts::Scripts(asio::io_context& io, Log& log, Hooks hooks)
     : io_{io}, log_{log}, hooks_{std::move(hooks)} {}
+
+Result<void> Scripts::open(const Settings& settings) {
+  auto stored = ScriptJournal::read(settings);
+  if (!stored) return stored.error();
+  configure(settings);
+  if (stored->truncated) log_.warn("agent: The incomplete end of the handler journal was skipped");
+  log_interrupted(stored->entries);
+  JournalEntries waiting;
+  std::map<std::string, std::size_t> discarded;
+  for (auto& [number, entry] : stored->entries) {
+    const auto started =
+        std::ranges::count(entry.handlers, Progress::started, &HandlerProgress::progress);
+    if (entry.event && started > 0) interrupted_.push_back(entry.event);
+    Reassignment now = reassign_handlers(std::move(entry.handlers), commands_for(entry));
+    for (const std::string& command : now.removed) ++discarded[command];
+    entry.handlers = std::move(now.handlers);
+    if (push_jobs(entry, /*restored=*/true)) waiting[events_] = std::move(entry);
+  }
+  for (const auto& [command, count] : discarded) {
+    log_.warn(
+        fmt::format("agent: Script '{}' is no longer configured for {} stored events, "
+                    "which are discarded",
+                    command, count));
+  }
+  awaits_start_ = !waiting.empty();
+  if (awaits_start_)
+    log_.info(fmt::format("agent: Resuming {} stored handler runs", waiting_runs(waiting)));
+  journal_.open(settings, std::move(waiting));
+  return {};
+}
+
+void Scripts::on_started() {
+  awaits_start_ = false;
+  start_ready();
+}
 
 void Scripts::configure(const Settings& settings) {
   scripts_ = parse_event_scripts(settings.event_handlers);
@@ -29,40 +81,67 @@ void Scripts::configure(const Settings& settings) {
 }
 
 void Scripts::on_event(const serf::Event& event) {
+  if (event.kind == serf::Event::Kind::user && take_interrupted(event)) return;
   if (event.members.empty()) {
-    enqueue(event);
+    enqueue({.event = std::make_shared<serf::Event>(event)});
   } else {
     static_cast<void>(membership_.push(std::make_unique<serf::Event>(event)));  // never drops
   }
   start_ready();
 }
 
-void Scripts::enqueue(const serf::Event& event) {
-  ++events_;
-  std::shared_ptr<const serf::Event> shared;
-  for (const auto& [filter, command] : scripts_) {
-    if (!filter.matches(event)) continue;
-    if (!shared) shared = std::make_shared<serf::Event>(event);
-    enqueue({command, shared, events_, std::chrono::steady_clock::now()});
-  }
+// A handler that resets the host can do so before the snapshot's record of its event is on disk.
+// Other members then replay the event.
+bool Scripts::take_interrupted(const serf::Event& event) {
+  const auto erased = std::erase_if(interrupted_, [&](const auto& earlier) {
+    return earlier->ltime == event.ltime && earlier->name == event.name &&
+           earlier->payload == event.payload;
+  });
+  if (erased > 0)
+    log_.info(fmt::format("agent: Skipped a replay of the interrupted 'user:{}'", event.name));
+  return erased > 0;
 }
 
 void Scripts::on_service_changes(const std::vector<ServiceChange>& changes) {
-  ++events_;
-  for (const ServiceChange& change : changes) {
-    for (const auto& [filter, command] : scripts_) {
-      if (filter.matches_service(change.name))
-        enqueue({command, nullptr, events_, std::chrono::steady_clock::now(), {change}});
-    }
-  }
+  for (const ServiceChange& change : changes) enqueue({.change = change});
   start_ready();
 }
 
-void Scripts::enqueue(ScriptJob job) {
-  const std::string command = job.command;
-  if (queue_.push(std::move(job)) || dropped_[command]++ > 0) return;
-  log_.error(fmt::format("agent: Script '{}' is {} events behind, dropping new ones", command,
-                         ScriptQueue::events_max));
+std::vector<std::string> Scripts::commands_for(const JournalEntry& entry) const {
+  std::vector<std::string> commands;
+  for (const auto& [filter, command] : scripts_) {
+    if (entry.event ? filter.matches(*entry.event) : filter.matches_service(entry.change.name))
+      commands.push_back(command);
+  }
+  return commands;
+}
+
+void Scripts::enqueue(JournalEntry entry) {
+  for (std::string& command : commands_for(entry)) entry.handlers.push_back({std::move(command)});
+  // Only the process that has received a query can respond to it.
+  const bool is_query = entry.event && entry.event->kind == serf::Event::Kind::query;
+  if (push_jobs(entry, /*restored=*/false) && !is_query) journal_.add(events_, std::move(entry));
+}
+
+// Gives the entry the next event number. Returns true if any of its handlers waits in the queue.
+bool Scripts::push_jobs(JournalEntry& entry, bool restored) {
+  ++events_;
+  bool any = false;
+  for (auto& [command, progress] : entry.handlers) {
+    if (progress != Progress::waiting) continue;
+    ScriptJob job{command, entry.event, events_, std::chrono::steady_clock::now()};
+    if (!entry.event) job.services.push_back(entry.change);
+    job.restored = restored;
+    if (queue_.push(std::move(job))) {
+      any = true;
+      continue;
+    }
+    progress = Progress::finished;
+    if (dropped_[command]++ > 0) continue;
+    log_.error(fmt::format("agent: Script '{}' is {} MiB of events behind, dropping new ones",
+                           command, ScriptQueue::bytes_max >> 20U));
+  }
+  return any;
 }
 
 void Scripts::reap() {
@@ -73,35 +152,69 @@ void Scripts::reap() {
 }
 
 void Scripts::abandon() {
-  while (const auto event = membership_.pop()) enqueue(*event);  // so that they are counted
+  suspend();
+  // After a start that failed, the next one reports the same members again.
+  while (const auto event = awaits_start_ ? std::nullopt : membership_.pop())
+    enqueue({.event = std::make_shared<serf::Event>(*event)});
   for (Active& active : std::exchange(active_, {})) {
     if (active.run->state() != ScriptRun::State::running) conclude(active);
   }
+  journal_.flush();
   for (const auto& [command, count] : queue_.clear()) {
-    log_.warn(fmt::format("agent: Script '{}' killed with {} events unfinished", command, count));
+    log_dropped(command);
+    if (stores_events() || journal_.is_taken_over()) continue;
+    log_.warn(
+        fmt::format("agent: Script '{}' killed with {} events unfinished; only an agent with "
+                    "a writable snapshot_path keeps them for its next start",
+                    command, count));
+  }
+  if (!stores_events()) return;
+  log_interrupted(journal_.entries());
+  if (const std::size_t count = waiting_runs(journal_.entries()); count > 0)
+    log_.info(fmt::format("agent: Stored {} handler runs for the next start", count));
+}
+
+void Scripts::log_interrupted(const JournalEntries& entries) {
+  for (const auto& [number, entry] : entries) {
+    for (const auto& [command, progress] : entry.handlers) {
+      if (progress != Progress::started) continue;
+      log_.warn(fmt::format("agent: Script '{}' was interrupted during '{}', which is not repeated",
+                            command, entry_title(entry)));
+    }
   }
 }
 
+void Scripts::log_dropped(const std::string& command) {
+  if (const auto dropped = dropped_.extract(command))
+    log_.error(fmt::format("agent: Script '{}' missed {} events", command, dropped.mapped()));
+}
+
 std::optional<ScriptJob> Scripts::next_job() {
+  if (awaits_start_) return std::nullopt;
   while (queue_.has_room_for_membership()) {
     const auto event = membership_.pop();
     if (!event) break;
-    enqueue(*event);
+    enqueue({.event = std::make_shared<serf::Event>(*event)});
   }
-  return queue_.start_next();
+  return suspended_ ? std::nullopt : queue_.start_next();
 }
 
 void Scripts::start_ready() {
   while (auto job = next_job()) {
-    if (is_expired_query(*job)) {
+    const bool expired = is_expired_query(*job);
+    if (expired) {
       log_.warn(
           fmt::format("agent: Script '{}' skipped a query whose timeout had passed", job->command));
+    }
+    if (expired || !journal_.on_start(*job)) {
       queue_.finish(job->command);
+      log_dropped(job->command);
       continue;
     }
     Active active{std::make_shared<ScriptRun>(io_, log_, *std::move(job), [this] { advance(); })};
     active.run->start(hooks_.self(), timeout_);
-    if (const auto& event = active.run->job().event) hooks_.started(*event);
+    if (const ScriptJob& started = active.run->job(); started.event && !started.restored)
+      hooks_.started(*started.event);
     if (active.run->state() == ScriptRun::State::complete) {
       conclude(active);
     } else {
@@ -132,9 +245,8 @@ void Scripts::dequeue(Active& active) {
   if (!std::exchange(active.queued, false)) return;
   const std::string& command = active.run->job().command;
   queue_.finish(command);
-  if (const auto dropped = dropped_.extract(command)) {
-    log_.error(fmt::format("agent: Script '{}' missed {} events", command, dropped.mapped()));
-  }
+  journal_.on_finish(active.run->job());
+  log_dropped(command);
 }
 
 }  // namespace gossipod::app::agent

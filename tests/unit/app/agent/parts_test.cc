@@ -186,15 +186,17 @@ std::string start_all(ScriptQueue& queue) {
 TEST(AgentScripts, AFullQueueStillTakesMembershipEvents) {
   ScriptQueue queue;
   std::uint64_t number = 0;
-  for (const Kind kind : {Kind::user, Kind::member_leave}) {
-    for (std::size_t i = 0; i < ScriptQueue::events_max; ++i) {
+  constexpr std::size_t others_max = ScriptQueue::bytes_max / ScriptQueue::event_overhead;
+  for (const auto& [kind, count] : {std::pair{Kind::user, others_max},
+                                    {Kind::member_leave, ScriptQueue::membership_events_max}}) {
+    for (std::size_t i = 0; i < count; ++i) {
       ASSERT_TRUE(queue.push(job_of("a", kind, ++number)));
     }
     EXPECT_FALSE(queue.push(job_of("a", Kind::user, ++number)));
     EXPECT_EQ(queue.has_room_for_membership(), kind == Kind::user);
   }
   EXPECT_TRUE(queue.push(job_of("b", Kind::member_join, ++number)));
-  for (std::size_t i = 0; i < 2 * ScriptQueue::events_max; ++i) {
+  for (std::size_t i = 0; i < others_max + ScriptQueue::membership_events_max; ++i) {
     ASSERT_EQ(start_all(queue), "a");
     queue.finish("a");
   }
@@ -267,9 +269,9 @@ TEST(AgentScripts, MembershipEventsAreCoalescedWhileAHandlerIsBehind) {
   };
   report(Kind::member_join, "a");
   report(Kind::member_join, "b");
-  for (std::size_t i = 0; i < 4 * ScriptQueue::events_max; ++i) {
+  for (std::size_t i = 0; i < 4 * ScriptQueue::membership_events_max; ++i) {
     report(Kind::member_update, "a");
-    if (i == 2 * ScriptQueue::events_max) report(Kind::member_failed, "b");
+    if (i == 2 * ScriptQueue::membership_events_max) report(Kind::member_failed, "b");
   }
   report(Kind::member_join, "c");
   while (!scripts.idle()) {
@@ -280,7 +282,7 @@ TEST(AgentScripts, MembershipEventsAreCoalescedWhileAHandlerIsBehind) {
   EXPECT_EQ(latest,
             (std::map<std::string, Kind>{
                 {"a", Kind::member_update}, {"b", Kind::member_failed}, {"c", Kind::member_join}}));
-  EXPECT_LE(runs, 2 * ScriptQueue::events_max);
+  EXPECT_LE(runs, 2 * ScriptQueue::membership_events_max);
 }
 
 TEST(AgentScripts, InputLargerThanAPipeBlocksNothing) {
@@ -305,7 +307,7 @@ TEST(AgentScripts, InputLargerThanAPipeBlocksNothing) {
     io.run_for(5ms);
     scripts.reap();
   }
-  EXPECT_EQ(responses, (Texts{"unread\n", "xxx", std::string(8190, 'x') + "\n\n", "1000000\n"}));
+  EXPECT_EQ(responses, (Texts{"unread\n", "xxx", std::string(999'999, 'x') + "\n\n", "1000000\n"}));
   std::signal(SIGPIPE, on_broken_pipe);
 }
 

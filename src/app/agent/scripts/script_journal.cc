@@ -1,0 +1,135 @@
+#include "app/agent/scripts/script_journal.h"
+
+#include <fcntl.h>
+#include <fmt/format.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <system_error>
+#include <utility>
+
+#include "runtime/posix/replace_file.h"
+
+namespace gossipod::app::agent {
+namespace {
+
+constexpr unsigned journal_mode = 0600;  // it holds payloads
+constexpr std::size_t journal_compacted_from = 1 << 20;
+constexpr std::chrono::seconds journal_retry_interval{5};
+
+std::string journal_path(const Settings& settings) {
+  const std::string& snapshot = settings.snapshot_path;
+  return snapshot.empty() || snapshot == "/dev/null" ? "" : snapshot + ".handlers";
+}
+
+std::string journal_errno() { return std::generic_category().message(errno); }
+
+}  // namespace
+
+Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
+  const std::string path = journal_path(settings);
+  struct stat status {};
+  if (stat(path.c_str(), &status) != 0) return DecodedJournal{};
+  const auto refusal = [&](const std::string& reason) {
+    return Error{Errc::invalid_config, "",
+                 fmt::format("Error reading '{}': {}. Deleting the file discards the events that "
+                             "wait for handlers",
+                             path, reason)};
+  };
+  if (!S_ISREG(status.st_mode)) return refusal("it is not a regular file");
+  std::string bytes(static_cast<std::size_t>(status.st_size), '\0');
+  const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+  if (!file || !runtime::read_into(file.get(), bytes)) return refusal(journal_errno());
+  auto journal = decode_journal(bytes);
+  if (!journal) return refusal(journal.error().detail);
+  return journal;
+}
+
+void ScriptJournal::open(const Settings& settings, JournalEntries entries) {
+  path_ = journal_path(settings);
+  if (path_.empty()) return;
+  state_ = State::storing;
+  entries_ = std::move(entries);
+  if (access(path_.c_str(), F_OK) == 0) rewrite();
+}
+
+void ScriptJournal::add(std::uint64_t number, JournalEntry entry) {
+  if (state_ == State::unused || state_ == State::taken_over) return;
+  append(encode_entry(number, entries_[number] = std::move(entry)));
+}
+
+bool ScriptJournal::on_start(const ScriptJob& job) {
+  if (!advance(job, Progress::started)) return true;
+  sync();  // the handler may reset the host
+  return state_ != State::taken_over;
+}
+
+void ScriptJournal::on_finish(const ScriptJob& job) { advance(job, Progress::finished); }
+
+void ScriptJournal::flush() {
+  if (state_ == State::failing) rewrite();
+  sync();
+}
+
+// Returns false if the job is not stored.
+bool ScriptJournal::advance(const ScriptJob& job, Progress progress) {
+  std::string records;
+  const auto advance_one = [&](std::uint64_t number) {
+    if (advance_handler(entries_, number, job.command, progress))
+      records += encode_progress(number, job.command, progress);
+  };
+  advance_one(job.event_number);
+  std::ranges::for_each(job.merged_numbers, advance_one);
+  if (!records.empty()) append(records);
+  return !records.empty();
+}
+
+// `entries_` already reflects the records.
+void ScriptJournal::append(const std::string& records) {
+  if (state_ == State::failing && std::chrono::steady_clock::now() >= retry_at_) return rewrite();
+  if (state_ != State::storing) return;
+  struct stat named {};
+  struct stat opened {};
+  if (!file_ || stat(path_.c_str(), &named) != 0) return rewrite();
+  if (fstat(file_.get(), &opened) == 0 && opened.st_ino != named.st_ino) {
+    state_ = State::taken_over;
+    return log_.warn(fmt::format("agent: Another agent has taken over the events in '{}'", path_));
+  }
+  bytes_ += records.size();
+  if (bytes_ > std::max(journal_compacted_from, 2 * rewritten_bytes_)) return rewrite();
+  const std::size_t header_bytes = encode_journal({}).size();
+  if (entries_.empty()) bytes_ = rewritten_bytes_ = header_bytes;
+  const bool written = entries_.empty()
+                           ? ftruncate(file_.get(), static_cast<off_t>(header_bytes)) == 0
+                           : runtime::write_whole(file_.get(), records);
+  if (!written) fail(journal_errno());
+}
+
+void ScriptJournal::rewrite() {
+  const std::string bytes = encode_journal(entries_);
+  chmod(path_.c_str(), journal_mode);  // an existing file would keep its mode
+  const auto written = runtime::replace_file(path_, bytes, journal_mode);
+  if (!written) return fail(written.error().detail);
+  file_ = runtime::Fd{::open(path_.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC)};
+  if (!file_) return fail(journal_errno());
+  bytes_ = rewritten_bytes_ = bytes.size();
+  if (std::exchange(state_, State::storing) == State::failing)
+    log_.info(fmt::format("agent: Storing events in '{}' again", path_));
+}
+
+void ScriptJournal::sync() {
+  if (is_storing() && file_ && fsync(file_.get()) != 0) fail(journal_errno());
+}
+
+void ScriptJournal::fail(const std::string& reason) {
+  retry_at_ = std::chrono::steady_clock::now() + journal_retry_interval;
+  // An outdated file would repeat events after a restart. Emptying it needs no free space.
+  const bool outdated = truncate(path_.c_str(), 0) != 0 && errno != ENOENT;
+  if (std::exchange(state_, State::failing) == State::failing) return;
+  log_.error(fmt::format("agent: Cannot store events in '{}', so a restart can {} them: {}", path_,
+                         outdated ? "lose or repeat" : "lose", reason));
+}
+
+}  // namespace gossipod::app::agent
