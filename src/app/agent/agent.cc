@@ -71,6 +71,7 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
 // --- Startup
 
 Result<int> Agent::run() {
+  if (auto opened = scripts_.open(settings_); !opened) return opened.error();
   const auto addresses =
       discovery_.start(node_, setup_.config, backend_,
                        {[this](const auto& changes) { on_service_changes(changes); },
@@ -84,7 +85,6 @@ Result<int> Agent::run() {
   const auto rpc_address = start_rpc();
   if (!rpc_address) return rpc_address.error();
   print_banner(*rpc_address, *addresses);
-  scripts_.configure(settings_);
   services_.configure(settings_.services);
   call_when_readable(pending_signals_, [this] {
     if (const auto signal = signals_.next()) on_signal(*signal);
@@ -175,6 +175,7 @@ void Agent::start_retry_join(const std::optional<JoinReport>& start_join) {
   }
   if (!retries.seeds.empty()) joiner_.retry(std::move(retries));
   discovery_.on_progress(JoinProgress::start_join_done);
+  scripts_.on_started();
   log_released_ = true;
   console_.release_log();
 }
@@ -277,6 +278,7 @@ void Agent::on_signal(const signalfd_siginfo& signal) {
 }
 
 void Agent::on_stop_signal(bool graceful) {
+  if (scripts_.stores_events()) scripts_.suspend();  // the waiting events run after the restart
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
@@ -344,7 +346,7 @@ void Agent::stop_node() {
   node_.stop();
 }
 
-// The snapshot records every accepted event as processed, so pending handlers must still run.
+// Waits for the running handlers and, unless they are suspended, for the queued ones.
 void Agent::drain() {
   if (phase_ >= Phase::draining) return;
   stop_node();
@@ -356,12 +358,19 @@ void Agent::drain() {
   call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
 }
 
+// The node has stopped. Its snapshot counts the events that it still holds as delivered.
+void Agent::abandon_scripts() {
+  scripts_.suspend();
+  while (const auto event = node_.next_event()) scripts_.on_event(*event);
+  scripts_.abandon();
+}
+
 void Agent::finish(int exit_code) {
   if (phase_ == Phase::finished) return;
   if (phase_ < Phase::draining) stop_node();
   phase_ = Phase::finished;
   exit_code_ = exit_code;
-  scripts_.abandon();
+  abandon_scripts();
   telemetry_.flush();
   asio::post(io_, [this] {  // after the node's last log lines
     log_.info("agent: shutdown complete");

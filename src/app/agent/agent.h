@@ -40,6 +40,7 @@ class Agent {
         const MaintenanceFile& maintenance_file, const Maintenance& maintenance);
   ~Agent() {
     node_.stop();
+    if (phase_ == Phase::running && scripts_.stores_events()) abandon_scripts();  // startup failed
     discovery_.stop();
   }
 
@@ -70,6 +71,7 @@ class Agent {
   void shut_down();
   void stop_node();
   void drain();
+  void abandon_scripts();
   void finish(int exit_code);
 
   asio::io_context& io_;

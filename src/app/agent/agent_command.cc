@@ -37,6 +37,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
       setup->options.tags[name] = value;
   }
   problems.check(check_startup(*settings, setup));
+  problems.check(ScriptJournal::read(*settings));  // before the node accepts any event
   // A real start makes these checks itself, and must read a token file only once: it may be a pipe.
   if (validates || !problems.empty()) {
     problems.check(ServiceDiscovery::check(*settings));

@@ -16,6 +16,7 @@ from output_cases import Output
 from readiness import has_http
 from script_cases import Scripts
 from script_order_cases import ScriptOrder
+from script_restart_cases import ScriptRestart
 from script_stream_cases import ScriptStreams
 from secret_cases import KeysInMemory
 from setting_cases import Environment, FrontEnds, Validate
@@ -25,4 +26,4 @@ if __name__ == "__main__":
     discovery = [DiscoveryAddresses] if has_http() else []
     sys.exit(run([ScriptOrder, ScriptStreams, Scripts, Life, Output, Files, BadInput, FrontEnds,
                   Environment, Validate, KeysInMemory, ConsulKeys, AllProblems, Secrets,
-                  ConfigFolder, Addresses, *discovery], 10, *sys.argv[1:]))
+                  ConfigFolder, Addresses, ScriptRestart, *discovery], 10, *sys.argv[1:]))

@@ -1,0 +1,170 @@
+"""Events that wait for their handlers when an agent with a snapshot stops."""
+
+import signal
+import unittest
+
+from script_cases import GATE, send, with_scripts, written
+from script_order_cases import wait_for_lines
+from support.agents import Agent, free_address
+from support.paths import TESTS
+from support.waiting import wait_until
+
+SLOW = f"user=echo $SERF_USER_EVENT >> slow; {GATE}"
+QUICK = "user=echo $SERF_USER_EVENT >> quick"
+JOURNAL = "snap.handlers"
+
+
+class ScriptRestart(unittest.TestCase):
+    def backlog(self, **config):
+        """Returns an agent whose slow handler runs event 1, while 2 to 5 wait for it."""
+        a = self.enterContext(with_scripts(SLOW, QUICK, "user:5=true", snapshot_path="snap",
+                                           **config))
+        send(a, *"12345")
+        written(a, "slow")
+        wait_for_lines(a, "quick", 5)
+        return a
+
+    def check_restart(self, a):
+        a.write("gate", "")
+        a.start()
+        send(a, "new")
+        for file in ("slow", "quick"):
+            wait_until(lambda file=file: "new" in a.read(file), a.output)
+            self.assertEqual(a.read(file).split(), [*"12345", "new"])
+
+    def test_after_a_signal_only_the_running_handler_finishes(self):
+        a = self.backlog(script_stop_timeout="1h")
+        self.assertEqual((a.folder / JOURNAL).stat().st_mode & 0o777, 0o600)
+        a.signal(signal.SIGTERM)
+        a.wait_for_line("Gracefully shutting down")
+        a.write("gate", "")
+        self.assertEqual(a.wait(), 0)
+        self.assertEqual(a.read("slow"), "1\n")
+        self.assertIn("Stored 4 handler runs", a.output())
+        self.check_restart(a)
+        self.assertNotIn("interrupted", a.output())
+        wait_until(lambda: a.read(JOURNAL) == "gossipod handlers 1\n", "an empty journal")
+
+    def test_an_interrupted_handler_is_logged_and_not_repeated(self):
+        for number, config in ((signal.SIGKILL, {}),
+                               (signal.SIGTERM, {"leave_on_terminate": False}),
+                               (signal.SIGINT, {"script_stop_timeout": "1ms"})):
+            with self.subTest(number):
+                a = self.backlog(**config)
+                a.stop(number)
+                self.check_restart(a)
+                self.assertIn("done' was interrupted during 'user:1'", a.output())
+
+    def test_peers_do_not_repeat_stored_events_but_add_later_ones(self):
+        b = self.enterContext(Agent("b"))
+        a = self.enterContext(with_scripts(SLOW, QUICK, snapshot_path="snap",
+                                           start_join=[b.address], script_stop_timeout="1ms"))
+        send(b, *"123")
+        written(a, "slow")
+        wait_for_lines(a, "quick", 3)
+        a.stop()
+        send(b, *"45")
+        self.check_restart(a)
+
+    def test_a_handler_that_resets_the_host_is_not_repeated_by_a_replay(self):
+        b = self.enterContext(Agent("b"))
+        a = self.enterContext(with_scripts("user=echo ran >> log; kill -9 $PPID",
+                                           snapshot_path="snap", start_join=[b.address]))
+        before = wait_until(lambda: "alive: b" in (text := a.read("snap")) and text, "the snapshot")
+        send(b, "reset")
+        a.wait()
+        a.write("snap", before)  # the later lines had not reached the disk
+        a.start()
+        a.wait_for_line("Skipped a replay of the interrupted 'user:reset'")
+        self.assertEqual(a.stop(), 0)
+        self.assertEqual(a.read("log"), "ran\n")
+
+    def test_a_leave_runs_the_queue_and_stores_the_rest(self):
+        a = self.backlog(script_stop_timeout="1h")
+        a.ask("leave")
+        a.write("gate", "")
+        self.assertEqual(a.wait(), 0)
+        self.assertEqual(a.read("slow").split(), [*"12345"])
+        self.check_restart(a)
+
+        a = self.backlog(script_stop_timeout="1ms")
+        a.ask("leave")
+        a.wait()
+        self.check_restart(a)
+
+    def test_a_new_agent_takes_over_from_one_that_still_waits(self):
+        a = self.backlog(script_stop_timeout="1h")
+        a.ask("leave")
+        a.wait_for_line("requesting serf shutdown")
+        old = a.process
+        self.addCleanup(old.kill)
+        a.address, a.rpc = free_address(), free_address()
+        (a.folder / "output").rename(a.folder / "old")
+        a.start()
+        a.write("gate", "")
+        self.assertEqual(old.wait(), 0)
+        send(a, "new")
+        wait_until(lambda: "new" in a.read("slow"), a.output)
+        self.assertEqual(a.read("slow").split(), [*"12345", "new"])
+
+    def test_a_start_that_fails_loses_nothing(self):
+        a = self.backlog()
+        a.stop(signal.SIGKILL)
+        for flag in (f"-join={free_address()}", "-rpc-socket=absent/socket"):
+            a.flags.append(flag)
+            a.start(ready=False)
+            self.assertEqual(a.wait(), 1)
+            a.flags.pop()
+        self.assertEqual(a.read("slow"), "1\n")
+        self.check_restart(a)
+
+    def test_an_event_that_is_being_coalesced_is_stored(self):
+        with with_scripts("user=cat >> seen", snapshot_path="snap", leave_on_terminate=False) as a:
+            a.ask("event", "-coalesce=true", "deploy", "v1")
+            a.stop(signal.SIGTERM)
+            a.start()
+            self.assertEqual(written(a, "seen"), "v1\n")
+
+    def test_an_edited_handler_continues_and_a_removed_one_does_not_run(self):
+        a = self.backlog()
+        a.stop(signal.SIGKILL)
+        a.write("config.json", {"snapshot_path": "snap",
+                                "event_handlers": [SLOW + " # edited", QUICK, "user:5=true"]})
+        self.check_restart(a)
+
+        a = self.backlog()
+        a.stop(signal.SIGKILL)
+        a.write("config.json", {"snapshot_path": "snap", "event_handlers": [QUICK]})
+        a.start()
+        a.wait_for_line("is no longer configured for 4 stored events")
+        self.assertEqual(a.read("slow"), "1\n")
+
+    def test_the_released_format_runs_with_member_and_service_events(self):
+        record = "echo $SERF_EVENT $SERF_USER_EVENT $SERF_USER_LTIME $SERF_SERVICE_TAGS_1; cat"
+        files = {JOURNAL: (TESTS / "released/handlers.1").read_bytes(),
+                 "record": f"exec >> ran; {record}"}
+        with Agent("a", "-snapshot=snap", "-event-handler=user,member-failed,service=sh record",
+                   files=files) as a:
+            self.assertEqual(wait_for_lines(a, "ran", 6), [
+                "user deploy 8", "v2", "member-failed", "db\t10.0.0.2\tdb\trole=db",
+                "service blue", "web\tdb\t10.0.0.2\t80\tfailing\tpassing"])
+            self.assertIn("was interrupted during 'user:deploy'", a.output())
+
+    def test_an_unknown_file_is_refused_and_kept(self):
+        for content, reason in (("gossipod handlers 2\n", "needs a newer agent"),
+                                ("{}", "not a handler journal")):
+            with Agent("a", "-snapshot=snap", files={JOURNAL: content}, ready=False) as a:
+                self.assertEqual(a.wait(), 1)
+                self.assertRegex(a.output(), f"{JOURNAL}.*{reason}")
+                self.assertEqual(a.read(JOURNAL), content)
+
+    def test_if_nothing_can_be_stored_a_stop_runs_the_queue(self):
+        with with_scripts(SLOW, snapshot_path="snap", script_stop_timeout="1h") as a:
+            (a.folder / f"{JOURNAL}.gossipod-new").mkdir()
+            send(a, *"123")
+            a.wait_for_line("Cannot store events")
+            a.signal(signal.SIGTERM)
+            a.wait_for_line("requesting serf shutdown")
+            a.write("gate", "")
+            self.assertEqual(a.wait(), 0)
+            self.assertEqual(a.read("slow").split(), [*"123"])
