@@ -108,6 +108,13 @@ Result<Flags::Parsed> Flags::parse(std::span<const std::string> words) const {
   return Parsed{.arguments = {words.begin(), words.end()}};
 }
 
+bool Flags::knows(std::string_view word) const {
+  if (!word.starts_with('-')) return false;
+  word.remove_prefix(word.starts_with("--") ? 2 : 1);
+  const std::string_view name = word.substr(0, word.find('='));
+  return name == "h" || name == "help" || std::ranges::count(flags_, name, &Flag::name) > 0;
+}
+
 std::string Flags::help(std::span<const std::string_view> only) const {
   std::vector<HelpRow> rows;
   for (const Flag& flag : flags_) {

@@ -46,6 +46,8 @@ class Flags {
 
   // `words` follow the subcommand. Fails with invalid_config and Serf's error text.
   [[nodiscard]] Result<Parsed> parse(std::span<const std::string> words) const;
+  // True if parse() would accept the name in `word`, such as "--name=value".
+  [[nodiscard]] bool knows(std::string_view word) const;
   // Shows the flags that `only` names, or all flags if it is empty.
   [[nodiscard]] std::string help(std::span<const std::string_view> only = {}) const;
 
