@@ -120,7 +120,7 @@ THIRD_PARTY = {
 C_HEADER = re.compile(r"^std(?:def|int)\.h$")  # for the headers that C reads
 SYSTEM_HEADER = re.compile(r"^(?:(?:sys|netinet|arpa|linux|net|netpacket)/.*|"
                            r"(?:unistd|fcntl|poll|pthread|signal|errno|time|ifaddrs|netdb|dlfcn|"
-                           r"sched|spawn|termios|getopt|dirent)\.h)$")
+                           r"sched|spawn|termios|getopt|dirent|pwd)\.h)$")
 STANDARD_HEADER = re.compile(r"^[a-z_0-9]+$")
 
 FORBIDDEN_HEADERS_IN_PURE = re.compile(

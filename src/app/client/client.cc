@@ -1,19 +1,23 @@
 #include "app/client/client.h"
 
+#include <fmt/format.h>
 #include <poll.h>
+#include <pwd.h>
 #include <sys/time.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <array>
 #include <cerrno>
 #include <csignal>
 
+#include "app/net/local_peers.h"
 #include "app/net/socket_address.h"
 #include "app/net/tcp_listeners.h"
 
 namespace gossipod::app::client {
 namespace {
+
+constexpr std::string_view default_address = "127.0.0.1:7373";
 
 Error connection_closed() { return {Errc::connection_failed, "", "client closed"}; }
 Error io_timeout() { return {Errc::timed_out, "", "i/o timeout"}; }
@@ -36,41 +40,50 @@ Result<runtime::Fd> dial(std::string_view text) {
   return *first;
 }
 
-// True if only root or the current user listens there.
-bool has_trusted_listener(const Endpoint& endpoint) {
+// True if only root or the current user listens there. This only chooses between two agents, since
+// the listener can change before the connection is made.
+bool has_own_listener(const Endpoint& endpoint) {
   bool found = false;
   for (const TcpListener& listener : tcp_listeners().value_or(std::vector<TcpListener>{})) {
     if (!listener.serves(endpoint)) continue;
-    if (listener.owner != 0 && listener.owner != ::geteuid()) return false;
+    if (!is_root_or_self(listener.owner)) return false;
     found = true;
   }
   return found;
 }
 
-// Clients on such a host try the port first, as those of earlier releases did.
-bool upgrade_kept_port() {
-  constexpr const char* drop_in = "/systemd/system/gossipod-agent.service.d/keep-rpc-port.conf";
-  return std::ranges::any_of(
-      std::array{"/etc", "/usr/local/lib", "/usr/lib"},
-      [&](const std::string& root) { return ::access((root + drop_in).c_str(), F_OK) == 0; });
-}
-
-// Starting the unit must not redirect the clients of the user's own agent. But any other user could
-// listen on the port to receive keys and tokens, so the socket then takes precedence.
+// Starting the unit must not redirect the clients of the user's own agent, and another user who
+// listens on the port must not redirect those of the unit.
 Result<runtime::Fd> dial_local_agent() {
   const std::string unit_socket = "/run/gossipod/rpc.sock";
   const Endpoint endpoint = Endpoint::from_ip("127.0.0.1", 7373).value();
   const int refusal = ::access(unit_socket.c_str(), W_OK) == 0 ? 0 : errno;
-  if (refusal == 0 && !upgrade_kept_port() && !has_trusted_listener(endpoint)) {
+  if (refusal == 0 && !has_own_listener(endpoint)) {
     if (auto socket = dial("unix:" + unit_socket)) return socket;
   }
-  auto port = dial(to_string(endpoint));
+  auto port = dial(default_address);
   if (port || refusal == ENOENT) return port;
   auto socket = dial("unix:" + unit_socket);
   if (socket || refusal != EACCES) return socket;
   Error error = socket.error();
   error.detail += "; use sudo, or join the group gossipod";
   return error;
+}
+
+std::optional<Error> distrust_of(int connection) {
+  SocketAddress own;
+  // Only root and the unit's user can create the unit's socket.
+  if (::getsockname(connection, own.get(), &own.size) == 0 && own.is_unix()) return std::nullopt;
+  const auto user = LocalPeers{}.user_of(connection);
+  if (is_root_or_self(user)) return std::nullopt;
+  if (const passwd* const service = ::getpwnam("gossipod");
+      service != nullptr && user == service->pw_uid)
+    return std::nullopt;
+  return Error{
+      Errc::connection_failed, "",
+      fmt::format("{0} belongs to {1}, not to root, you or the user gossipod; if you trust "
+                  "it with secrets, pass -rpc-addr={0} or set SERF_RPC_ADDR",
+                  default_address, user ? fmt::format("user {}", *user) : "an unknown user")};
 }
 
 }  // namespace
@@ -80,6 +93,10 @@ Result<Client> Client::connect(std::optional<std::string_view> address, const st
   if (!socket) return socket.error();
   Client client{*std::move(socket)};
   auto handshake = client.call(rpc::HandshakeRequest{rpc::protocol_version});
+  // The handshake has no secret, and its response shows that the connection has been accepted.
+  if (!address) client.distrust_ = distrust_of(client.socket_.get());
+  if (!handshake && handshake.error().code == Errc::timed_out && client.distrust_)
+    return Error{Errc::timed_out, "", "i/o timeout; " + client.distrust_->detail};
   if (handshake && !token.empty()) handshake = client.call(rpc::AuthRequest{token});
   if (!handshake) return handshake.error();
   client.connected_ = true;

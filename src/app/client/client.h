@@ -4,6 +4,7 @@
 #include <gossipod/error.h>
 #include <gossipod/limits.h>
 
+#include <concepts>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -19,10 +20,24 @@ namespace gossipod::app::client {
 
 namespace rpc = agent::rpc;
 
+template <class Request>
+bool has_secret(const Request& request) {
+  if constexpr (requires { request.payload; }) {
+    return !request.payload.bytes.empty();
+  } else {
+    return std::same_as<Request, rpc::AuthRequest> ||
+           std::same_as<Request, rpc::InstallKeyRequest> ||
+           std::same_as<Request, rpc::UseKeyRequest> ||
+           std::same_as<Request, rpc::RemoveKeyRequest> ||
+           std::same_as<Request, rpc::UpdateStateRequest>;
+  }
+}
+
 class Client {
  public:
   // Connects, performs the handshake, and authenticates unless `token` is empty. Without an
-  // address, it uses the default port or the socket of the systemd unit.
+  // address, it uses the default port or the socket of the systemd unit. Any user can listen on
+  // that port, so requests with secrets then fail unless the listener's user is trusted.
   static Result<Client> connect(std::optional<std::string_view> address, const std::string& token);
 
   // Makes SIGINT cancel a wait for the agent (Errc::cancelled) instead of killing the process.
@@ -59,6 +74,7 @@ class Client {
   // Returns the request's sequence number.
   template <class Request>
   Result<std::uint64_t> send(const Request& request) {
+    if (distrust_ && has_secret(request)) return *distrust_;
     const rpc::RequestHeader header{std::string{Request::command}, ++seq_};
     if (const auto sent = write(rpc::encode(header, request)); !sent) return sent.error();
     return seq_;
@@ -83,6 +99,7 @@ class Client {
   Result<Bytes> next_value();
 
   runtime::Fd socket_;
+  std::optional<Error> distrust_;  // why the listener gets no secrets
   std::optional<Signals> interrupt_;
   rpc::ValueBuffer values_{limits::rpc_response_items_max};
   std::uint64_t seq_ = 0;

@@ -37,10 +37,6 @@ class StartCase(HttpCase):
 
 
 class Start(StartCase):
-    def test_rpc_auth_without_a_read_token_logs_a_warning(self):
-        a = self.agent("a", config={"rpc_auth": "secret"})
-        a.wait_for_line("rpc_auth does not protect HTTP")
-
     def test_nothing_is_opened_or_tagged_by_default(self):
         with Agent("a") as a:
             self.wait_for_equal(lambda: bound_ports(a),

@@ -5,3 +5,6 @@ endif()
 
 gossipod_agent_test(integration_rpc integration own_agent_test.py)
 gossipod_agent_test(interop_serf_command interop serf_command_test.py)
+if(GOSSIPOD_WITH_OUTLETS)
+  gossipod_agent_test(interop_local_users interop users_test.py)
+endif()

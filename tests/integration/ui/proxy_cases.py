@@ -31,7 +31,7 @@ class WithProxy(PageCase):
         self.browser.errors()
         self.browser.requests()
 
-    def start_nginx(self, agent, changes):
+    def start_nginx(self, agent, changes, user="root"):
         """`changes` maps regular expressions to their replacements in the snippet."""
         server = code_block("proxy-nginx")
         paths = {r"127\.0\.0\.1:7374": agent.http, "/etc/nginx/": ""}
@@ -46,11 +46,12 @@ class WithProxy(PageCase):
                        cwd=agent.folder, capture_output=True, check=True)
         folders = "".join(f"{kind}_temp_path {kind};"
                           for kind in ("client_body", "proxy", "fastcgi", "uwsgi", "scgi"))
-        agent.write("nginx.conf", "daemon off; master_process off; user root; pid nginx.pid;"
+        processes = "master_process off;" if user == "root" else ""  # only workers change users
+        agent.write("nginx.conf", f"daemon off; {processes} user {user}; pid nginx.pid;"
                                   f"events {{}} http {{ access_log off; {folders} {server} }}")
         nginx = self.enterContext(subprocess.Popen(
             ["nginx", "-e", "stderr", "-p", agent.folder, "-c", agent.folder / "nginx.conf"]))
-        self.addCleanup(nginx.kill)
+        self.addCleanup(nginx.terminate)
         wait_until(lambda: is_listening(8443), "nginx")
 
     def check_events_and_writes(self, agent):
@@ -80,6 +81,22 @@ class WithProxy(PageCase):
         self.start_nginx(agent, {" ssl;": ";", "(ssl_|auth_basic).*": "", "/gossipod/": "/"})
         self.browser.open(f"http://{NAME}:8443/")
         self.check_events_and_writes(agent)
+
+    def test_a_proxy_under_another_user_needs_a_token(self):
+        self.addCleanup(self.forget_logs)
+        page, plain = self.browser, {" ssl;": ";", "(ssl_|auth_basic).*": "", "/gossipod/": "/"}
+        agent = self.enterContext(PageAgent("proxied", "-http-hosts", NAME))
+        self.start_nginx(agent, plain, user="www-data")
+        page.driver.get(f"http://{NAME}:8443/")
+        page.expect("#verdict", "A token is required: see http_read_token_file")
+        agent.stop()
+        agent.flags += ["-http-token-file", "token"]
+        agent.write("token", TOKEN)
+        (agent.folder / "token").chmod(0o600)
+        agent.start()
+        agent.ask("event", "deploy")
+        page.enter_token(TOKEN)
+        page.expect("#event-list", "deploy")
 
     def test_a_link_from_another_site_opens_the_page(self):
         agent, page = self.start(), self.browser

@@ -46,15 +46,15 @@ constexpr auto routes = std::to_array<Route>({
      "port, state, tag, service, service_tag"},
     {"GET", "/v1/self", Right::read, 200, get_self},
     {"GET", "/v1/stats", Right::read, 200, get_stats},
-    {"GET", "/v1/events", Right::read, 200, get_events, "kind, after, last"},
+    {"GET", "/v1/events", Right::read_private, 200, get_events, "kind, after, last"},
     {"GET", "/v1/members", Right::read, 200, get_members, "state, tag, name, limit, after"},
-    {"GET", "/v1/members/{name}", Right::read, 200, get_member},
+    {"GET", "/v1/members/{name}", Right::read_private, 200, get_member},
     {"DELETE", "/v1/members/{name}", Right::write, 204, delete_member, "prune"},
     {"GET", "/v1/services", Right::read, 200, get_services, "name, service_tag, all, limit, after"},
-    {"GET", "/v1/checks", Right::read, 200, get_checks},
-    {"GET", "/v1/state", Right::read, 200, get_states},
-    {"GET", "/v1/state/{name}", Right::read, 200, get_state, "prefix, key"},
-    {"GET", own_state, Right::read, 200, get_own_state, "prefix, key"},
+    {"GET", "/v1/checks", Right::read_private, 200, get_checks},
+    {"GET", "/v1/state", Right::read_private, 200, get_states},
+    {"GET", "/v1/state/{name}", Right::read_private, 200, get_state, "prefix, key"},
+    {"GET", own_state, Right::read_private, 200, get_own_state, "prefix, key"},
     {"PATCH", own_state, Right::write, 200, patch_state},
     {"POST", "/v1/maintenance", Right::write, 200, post_maintenance},
     {"POST", "/v1/join", Right::write, 200, post_join},
@@ -153,11 +153,6 @@ Result<std::vector<std::string>> Router::start() {
     const auto opened = open(address);
     if (!opened) return settings.invalid("http_addr", to_string(opened.error()));
     bound.push_back(*opened);
-  }
-  if (!settings.rpc_auth.empty() && settings.http_read_token_file.empty()) {
-    context_.warn(
-        "agent.http: rpc_auth does not protect HTTP; without http_read_token_file, any local user "
-        "can read members and events on loopback");
   }
   for (const Route& route : routes) resources_.requests[{route.pattern, route.success}] = 0;
   watch_loop();

@@ -128,9 +128,14 @@ std::optional<Response> Access::refuse_caller(const Request& request, Right righ
                         "health checks to other hosts");
   }
   if (right == Right::page) return std::nullopt;
-  if (right == Right::read) {
-    const bool open = request.peer->is_loopback() && read_token_.empty();
-    return open ? std::nullopt : refuse_token(request, right, now);
+  if (right != Right::write) {
+    if (request.peer->is_loopback() && read_token_.empty() &&
+        (right == Right::read || request.from_root_or_self))
+      return std::nullopt;
+    if (has_token()) return refuse_token(request, right, now);
+    return unauthorized(request, "token_missing",
+                        "only root and the agent's user may read this without a token; set "
+                        "http_read_token_file and send that token, or use the Unix socket");
   }
   const std::string type = lower_case(request.header("content-type").value_or(""));
   const bool safe_method = request.method == "GET" || request.method == "HEAD";
@@ -145,7 +150,7 @@ std::optional<Response> Access::refuse_caller(const Request& request, Right righ
 std::optional<Response> Access::refuse_token(const Request& request, Right right, Time now) {
   const Endpoint source{.ip = source_of(request.peer.value_or(Endpoint{}))};
   const Token token = check_token(request, source, now);
-  if (token == Token::write || (token == Token::read && right == Right::read)) return std::nullopt;
+  if (token == Token::write || (token == Token::read && right != Right::write)) return std::nullopt;
   if (token == Token::rate_limited) return too_many_wrong_tokens();
   if (token == Token::missing)
     return unauthorized(request, "token_missing",

@@ -14,7 +14,8 @@
 namespace gossipod::app::agent::http {
 
 // `page` needs no token: its static files hold no data, and a browser cannot send one for them.
-enum class Right : std::uint8_t { health, page, read, write };
+// `read` covers what metrics and targets reveal anyway, and `read_private` all other data.
+enum class Right : std::uint8_t { health, page, read, read_private, write };
 
 class Access {
  public:

@@ -17,8 +17,13 @@ constexpr std::chrono::seconds heartbeat_interval{15};
 
 }  // namespace
 
-Connection::Connection(ClientSocket socket, std::optional<Endpoint> peer, Owner& owner)
-    : socket_{std::move(socket)}, timer_{socket_.get_executor()}, peer_{peer}, owner_{owner} {}
+Connection::Connection(ClientSocket socket, std::optional<Endpoint> peer, bool from_root_or_self,
+                       Owner& owner)
+    : socket_{std::move(socket)},
+      timer_{socket_.get_executor()},
+      peer_{peer},
+      from_root_or_self_{from_root_or_self},
+      owner_{owner} {}
 
 void Connection::start() {
   begin_request();
@@ -103,6 +108,7 @@ void Connection::parse() {
   Request request = std::move(parser_->request());
   parser_.reset();
   request.peer = peer_;
+  request.from_root_or_self = from_root_or_self_;
   keep_alive_ = request.keep_alive;
   head_only_ = request.method == "HEAD";
   phase_ = Phase::answering;

@@ -37,7 +37,8 @@ class Connection : public std::enable_shared_from_this<Connection> {
     virtual void on_closed(const Connection& connection) = 0;
   };
 
-  Connection(ClientSocket socket, std::optional<Endpoint> peer, Owner& owner);
+  Connection(ClientSocket socket, std::optional<Endpoint> peer, bool from_root_or_self,
+             Owner& owner);
   void start();
 
   // True while streaming or waiting for the handler's response.
@@ -70,6 +71,7 @@ class Connection : public std::enable_shared_from_this<Connection> {
   ClientSocket socket_;
   asio::steady_timer timer_;
   std::optional<Endpoint> peer_;
+  bool from_root_or_self_;
   Owner& owner_;
   Phase phase_ = Phase::reading;
   std::chrono::steady_clock::time_point last_served_ = std::chrono::steady_clock::now();

@@ -26,6 +26,7 @@ struct Request {
   bool keep_alive = false;
   std::optional<Endpoint> peer{};          // empty for a Unix socket
   std::optional<std::string> authority{};  // the host and port, if the target was a complete URL
+  bool from_root_or_self = false;          // the TCP peer is root or the agent's user on this host
 
   [[nodiscard]] std::string_view path() const;  // not decoded
   [[nodiscard]] std::string_view query() const;

@@ -21,8 +21,9 @@ void Server::on_client(ClientSocket socket, const SocketAddress& peer) {
   // An empty peer means the Unix socket and grants writes, so an unknown peer needs a value.
   const auto from =
       peer.is_unix() ? std::nullopt : std::optional{peer.endpoint().value_or(Endpoint{})};
-  const auto connection =
-      std::make_shared<Connection>(std::move(socket), from, static_cast<Connection::Owner&>(*this));
+  const bool from_root_or_self = is_root_or_self(local_peers_.user_of(socket.native_handle()));
+  const auto connection = std::make_shared<Connection>(std::move(socket), from, from_root_or_self,
+                                                       static_cast<Connection::Owner&>(*this));
   connections_.push_back(connection);
   connection->start();
 }

@@ -7,6 +7,7 @@
 
 #include "app/agent/http/connection.h"
 #include "app/net/acceptor.h"
+#include "app/net/local_peers.h"
 
 namespace gossipod::app::agent::http {
 
@@ -25,6 +26,7 @@ class Server : private Connection::Owner {
 
   asio::io_context& io_;
   Acceptor::OnError on_error_;
+  LocalPeers local_peers_;
   std::list<Acceptor> acceptors_;
   std::vector<std::shared_ptr<Connection>> connections_;
 };

@@ -8,6 +8,7 @@
 
 #include "app/agent/rpc/session.h"
 #include "app/net/acceptor.h"
+#include "app/net/local_peers.h"
 
 namespace gossipod::app::agent::rpc {
 
@@ -17,24 +18,35 @@ struct Server::State {
   void begin_session(ClientSocket socket, const SocketAddress& peer);
 
   Session::Context context;
+  LocalPeers local_peers;
   std::list<Acceptor> acceptors;
   std::vector<std::shared_ptr<Session>> sessions;  // oldest first
 };
 
 void Server::State::begin_session(ClientSocket socket, const SocketAddress& peer) {
+  const bool allowed = peer.is_unix() || !context.auth_token.empty() ||
+                       is_root_or_self(local_peers.user_of(socket.native_handle()));
   if (sessions.size() >= limits::rpc_connections_max) {
-    // Evict the oldest unauthenticated session, so that such clients cannot lock out the operator.
-    const auto oldest = std::ranges::find_if_not(sessions, &Session::admitted);
+    // Evict the oldest refused session, or else the oldest unauthenticated one, so that such
+    // clients cannot lock out the operator.
+    auto oldest = std::ranges::find_if_not(sessions, &Session::allowed);
+    if (oldest == sessions.end() && allowed)
+      oldest = std::ranges::find_if_not(sessions, &Session::admitted);
     if (oldest == sessions.end())
       return context.log.warn("agent.ipc: Refused client " + peer.text() +
                               ": too many connections");
     sessions.erase(oldest);
   }
-  ++context.counts.accepted;
-  context.log.info("agent.ipc: Accepted client: " + peer.text());
+  if (allowed) {
+    ++context.counts.accepted;
+    context.log.info("agent.ipc: Accepted client: " + peer.text());
+  } else {
+    context.log.warn("agent.ipc: Refused client " + peer.text() + ": " +
+                     std::string{Session::refusal});
+  }
   const auto connection = std::make_shared<Connection>(
       std::move(socket), limits::rpc_greeting_bytes_max + context.auth_token.size());
-  sessions.push_back(std::make_shared<Session>(context, connection, peer.text()));
+  sessions.push_back(std::make_shared<Session>(context, connection, peer.text(), allowed));
   connection->start(sessions.back());
 }
 
@@ -55,8 +67,8 @@ Result<std::string> Server::listen(std::string_view address) {
   const SocketAddress bound = socket->address();
   const auto endpoint = bound.endpoint();
   if (endpoint && !endpoint->is_loopback() && state_->context.auth_token.empty()) {
-    state_->context.log.warn("agent.ipc: Anyone who can connect to " + bound.text() +
-                             " can read the keys and control the cluster; set rpc_auth");
+    state_->context.log.warn("agent.ipc: Other hosts cannot use " + bound.text() +
+                             "; set rpc_auth");
   }
   state_->acceptors.emplace_back(
       state_->context.io, *std::move(socket), std::bind_front(&State::begin_session, state_.get()),

@@ -34,8 +34,12 @@ bool knows_member(const Serf& node, const std::string& name) {
 
 }  // namespace
 
-Session::Session(Context& context, std::shared_ptr<Connection> connection, std::string peer)
-    : context_{context}, connection_{std::move(connection)}, peer_{std::move(peer)} {}
+Session::Session(Context& context, std::shared_ptr<Connection> connection, std::string peer,
+                 bool allowed)
+    : context_{context},
+      connection_{std::move(connection)},
+      peer_{std::move(peer)},
+      allowed_{allowed} {}
 
 Session::~Session() {
   ended_.request_stop();
@@ -98,6 +102,8 @@ void Session::handle(const UnknownRequest&) {
 }
 
 void Session::handle(const HandshakeRequest& request) {
+  // The client closes first, because Go's may lose a response that arrives together with the EOF.
+  if (!allowed_) return answer(refusal);
   if (request.version != protocol_version) return answer("Unsupported IPC version");
   if (std::exchange(handshake_done_, true)) return answer("Handshake already performed");
   if (context_.auth_token.empty()) connection_->admit();

@@ -14,6 +14,7 @@
 #include <optional>
 #include <stop_token>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/agent/rpc/connection.h"
@@ -38,9 +39,15 @@ class Session final : public Connection::Handler, public std::enable_shared_from
     Server::Counts counts{};
   };
 
-  Session(Context& context, std::shared_ptr<Connection> connection, std::string peer);
+  static constexpr std::string_view refusal =
+      "Permission denied: without rpc_auth, only root and the agent's user on its host are served "
+      "over TCP; run as one of them, use rpc_socket, or set rpc_auth and pass it in SERF_RPC_AUTH";
+
+  // Unless `allowed`, the handshake fails with `refusal`.
+  Session(Context& context, std::shared_ptr<Connection> connection, std::string peer, bool allowed);
   ~Session() override;
 
+  [[nodiscard]] bool allowed() const { return allowed_; }
   [[nodiscard]] bool admitted() const { return connection_->admitted(); }
   [[nodiscard]] bool requested_leave() const { return requested_leave_; }
   void on_event(const serf::Event& event);
@@ -109,6 +116,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   Context& context_;
   std::shared_ptr<Connection> connection_;
   std::string peer_;
+  bool allowed_;
   std::uint64_t seq_ = 0;  // of the current request
   bool handshake_done_ = false;
   bool requested_leave_ = false;

@@ -89,7 +89,7 @@ export class Page {
     for (const part of [this.table, this.summary, this.events, this.reach, this.agent]) part.draw();
     const {services, checks} = this;
     document.body.classList.toggle('services', services.instances.length > 0 || !checks.empty);
-    if (!this.feed.frozen && !this.feed.locked) [services, checks].forEach((s) => s.reloader.run());
+    if (!this.feed.frozen) [services, checks].forEach((s) => s.reloader.run());
   }
 
   #drawSoon() {

@@ -34,7 +34,7 @@ export class Feed {
     document.addEventListener('visibilitychange', () => this.start());
   }
 
-  get frozen() { return performance.now() - this.#lastResponse > FROZEN_MS; }
+  get frozen() { return this.locked || performance.now() - this.#lastResponse > FROZEN_MS; }
 
   start() {
     this.#lastResponse = performance.now();

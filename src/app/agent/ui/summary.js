@@ -17,7 +17,7 @@ function suspicion({name, suspectedBy, confirmations}) {
 function verdict({cluster, feed, services}) {
   const {self, conflicts, lackingKeys, recentlyFailed: failed} = cluster;
   const {alive, suspect, dead, versions} = cluster.totals;
-  if (feed.locked) return ['left', say`A token is required to view the members.`];
+  if (feed.locked) return ['left', say`A token is required: see http_read_token_file.`];
   if (feed.frozen) {
     return ['dead', self ? say`No response since ${clock(self.t)}. Retrying.`
       : say`The agent is not responding. Retrying.`];
