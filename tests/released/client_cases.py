@@ -42,9 +42,10 @@ class Clients(ReleasedCase):
         a = self.agent("a")
         rpc = self.connect(a)
         stream = rpc.call("stream", Type="user")
-        for flags in ([], ["-coalesce=false"]):
+        for flags in ([], ["-coalesce=false"], ["-coalesce"]):
             a.ask("event", *flags, "deploy", "v42")
-            expect(rpc.record(stream), {"Name": "deploy", "Payload": b"v42", "Coalesce": not flags})
+            expect(rpc.record(stream),
+                   {"Name": "deploy", "Payload": b"v42", "Coalesce": flags == ["-coalesce"]})
 
     def test_query(self):
         a = self.start("a", event_handlers=["query:echo=cat"])

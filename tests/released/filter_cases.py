@@ -18,7 +18,7 @@ class Filters(ReleasedCase):
                 expect(ask_json(a, "members", flag + end),
                        {"members": [{"name": "anna"}] if count else None})
 
-    def test_query_filters_match_anywhere(self):
+    def test_query_filters_match_anywhere_unless_the_client_anchors_them(self):
         a = self.start("a", role="web")
         rpc = self.connect(a)
         for role, timeout, first in (("e.", HOUR_NS, "ack"), ("db", 10**8, "done")):
@@ -28,5 +28,6 @@ class Filters(ReleasedCase):
 
         def acks(tag):
             return ask_json(a, "query", "-timeout=300ms", "-tag", tag, "x")["Acks"]
-        wait_until(lambda: acks("role=e."), "an ack")
+        wait_until(lambda: acks("role=w.."), "an ack")
+        self.assertIsNone(acks("role=e."))
         self.assertIsNone(acks("role=db"))

@@ -8,9 +8,9 @@
 namespace gossipod::app::client {
 
 int run_event(Invocation& invocation) {
-  rpc::EventRequest request{.coalesce = true};
+  rpc::EventRequest request;
   invocation.flags().add("coalesce",
-                         "Let members deliver only the latest event of this name (default: true)",
+                         "Let members deliver only the latest event of this name (default: false)",
                          request.coalesce);
   if (const auto code = invocation.parse()) return *code;
   const auto& arguments = invocation.arguments();
@@ -78,6 +78,8 @@ int run_tags(Invocation& invocation) {
   invocation.flags().add("set KEY=VALUE", "Set a tag; repeatable", pairs);
   invocation.flags().add("delete KEY", "Delete a tag; repeatable", remove);
   if (const auto code = invocation.parse()) return *code;
+  if (!invocation.arguments().empty())
+    return invocation.usage_error("Unexpected argument; write -set or -delete before each tag");
   if (pairs.empty() && remove.empty()) return invocation.usage_error("");
   const auto tags = parse_tags(pairs);
   if (!tags) return fail("Error", tags.error());

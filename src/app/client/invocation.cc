@@ -1,5 +1,7 @@
 #include "app/client/invocation.h"
 
+#include <fmt/format.h>
+
 #include <cstdlib>
 #include <utility>
 
@@ -26,7 +28,7 @@ void Invocation::add_format_flag() {
   flags_.add("format {text,json}", "Output format (default: text)", format_);
 }
 
-std::optional<int> Invocation::parse() {
+void Invocation::add_connection_flags() {
   flags_.add(
       "rpc-addr ADDRESS",
       "Agent's HOST:PORT or unix:PATH (default: $SERF_RPC_ADDR or 127.0.0.1:7373). If that port "
@@ -36,10 +38,32 @@ std::optional<int> Invocation::parse() {
         return true;
       });
   flags_.add("rpc-auth TOKEN", "Agent's rpc_auth token (default: $SERF_RPC_AUTH)", token_);
+}
+
+std::optional<int> Invocation::parse() {
+  add_connection_flags();
   return parse_own_flags();
 }
 
 std::optional<int> Invocation::parse_own_flags() {
+  if (const auto code = parse_leading_flags(); code || arguments_are_literal()) return code;
+  for (auto word = arguments_.begin(); word != arguments_.end(); ++word) {
+    if (*word == "--" && word + 1 != arguments_.end() && word[1].starts_with('-')) {
+      arguments_.erase(word);
+      break;
+    }
+    if (flags_.knows(*word)) {
+      // Without the value, which may be a secret.
+      return usage_error(
+          fmt::format("Options must precede the arguments; move {}, or put -- before "
+                      "the arguments if it is one of them",
+                      word->substr(0, word->find('='))));
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<int> Invocation::parse_leading_flags() {
   auto parsed = flags_.parse(words_);
   if (!parsed) return usage_error(parsed.error().detail);
   if (parsed->help) {
@@ -47,19 +71,17 @@ std::optional<int> Invocation::parse_own_flags() {
     return 0;
   }
   arguments_ = std::move(parsed->arguments);
+  const auto flags = words_.first(words_.size() - arguments_.size());
+  arguments_are_literal_ = !flags.empty() && flags.back() == "--";
   return std::nullopt;
 }
 
 std::optional<int> Invocation::parse_with_action() {
-  if (const auto code = parse(); code || arguments_.empty()) return code;
+  add_connection_flags();
+  if (const auto code = parse_leading_flags(); code || arguments_.empty()) return code;
   action_ = arguments_.front();
   words_ = words_.last(arguments_.size() - 1);
   return parse_own_flags();
-}
-
-bool Invocation::arguments_are_literal() const {
-  const auto flags = words_.first(words_.size() - arguments_.size());
-  return !flags.empty() && flags.back() == "--";
 }
 
 int Invocation::usage_error(std::string_view message) const {

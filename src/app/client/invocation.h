@@ -24,6 +24,7 @@ class Invocation {
   [[nodiscard]] bool wants_json() const { return format_ == "json"; }
   [[nodiscard]] bool has_valid_format() const { return format_ == "text" || wants_json(); }
   // Adds -rpc-addr and -rpc-auth, then parses. Returns an exit code after help or a usage error.
+  // A flag among the arguments is an error, unless `--` precedes it.
   [[nodiscard]] std::optional<int> parse();
   // Like parse(), for a command that does not contact an agent.
   [[nodiscard]] std::optional<int> parse_own_flags();
@@ -32,7 +33,7 @@ class Invocation {
   [[nodiscard]] const std::string& action() const { return action_; }
   [[nodiscard]] const std::vector<std::string>& arguments() const { return arguments_; }
   // True if `--` precedes the arguments.
-  [[nodiscard]] bool arguments_are_literal() const;
+  [[nodiscard]] bool arguments_are_literal() const { return arguments_are_literal_; }
   // Prints the message and the help, and returns the exit code.
   [[nodiscard]] int usage_error(std::string_view message) const;
 
@@ -51,11 +52,15 @@ class Invocation {
   }
 
  private:
+  void add_connection_flags();
+  [[nodiscard]] std::optional<int> parse_leading_flags();
+
   Flags flags_;
   std::span<const std::string> words_;
   std::string format_ = "text";
   std::string action_;
   std::vector<std::string> arguments_;
+  bool arguments_are_literal_ = false;
   std::optional<std::string> address_;
   std::string token_;
 };

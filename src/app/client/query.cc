@@ -1,5 +1,6 @@
 // `gossipod query`.
 #include <fmt/format.h>
+#include <gossipod/serf/pattern.h>
 
 #include "app/client/invocation.h"
 #include "app/client/json_output.h"
@@ -13,6 +14,20 @@ std::string reply_text(const rpc::QueryRecord& reply) {
   std::string_view payload = reply.payload.bytes;
   if (payload.ends_with('\n')) payload.remove_suffix(1);
   return fmt::format("Response from '{}': {}", escaped(reply.from), payload);
+}
+
+// Members search a tag for the expression, and silently ignore a query with an invalid one.
+Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
+  auto filters = parse_tags(pairs);
+  if (!filters) return filters;
+  for (auto& [tag, expression] : *filters) {
+    auto pattern = serf::Pattern::compile(expression);  // "a)|(b" would escape the anchors
+    expression = fmt::format("^(?:{})$", expression);
+    if (pattern) pattern = serf::Pattern::compile(expression);
+    if (!pattern)
+      return Error{Errc::invalid_config, "", "Failed to compile regex: " + pattern.error().detail};
+  }
+  return filters;
 }
 
 int show_replies(Client& client, const rpc::QueryRequest& request, bool json) {
@@ -50,7 +65,7 @@ int run_query(Invocation& invocation) {
   std::int64_t relay_factor = 0;
   Flags& flags = invocation.flags();
   flags.add("node NAME", "Query only this member; repeatable (default: all)", nodes);
-  flags.add("tag KEY=REGEX", "Query only members whose tag contains a match; repeatable", pairs);
+  flags.add("tag KEY=REGEX", "Query only members whose whole tag value matches; repeatable", pairs);
   flags.add("timeout TIME", "Time to wait for responses (default: scales with cluster size)",
             timeout);
   flags.add("no-ack", "Do not request acknowledgements", no_ack);
@@ -58,7 +73,7 @@ int run_query(Invocation& invocation) {
             relay_factor);
   invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
-  const auto tags = parse_tags(pairs);
+  const auto tags = anchored_filters(pairs);
   if (!tags) return fail("Error", tags.error());
   const auto& arguments = invocation.arguments();
   if (arguments.empty()) return invocation.usage_error("A query name must be specified.");

@@ -5,6 +5,7 @@
 #include <gossipod/version.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "app/client/invocation.h"
 #include "app/client/json_output.h"
@@ -28,8 +29,13 @@ std::string members_text(const std::vector<rpc::MemberRecord>& members, bool det
   return columns(std::move(rows));
 }
 
+// Agents add anchors without a group, so that "db|web" would also match "db-backup".
+std::string grouped(const std::string& expression) {
+  return expression.find('|') == std::string::npos ? expression : "(?:" + expression + ")";
+}
+
 void warn_of_unknown_status(const std::string& expression) {
-  const auto pattern = serf::Pattern::compile("^" + expression + "$");  // as the agent does
+  const auto pattern = serf::Pattern::compile("^" + grouped(expression) + "$");
   if (expression.empty() || !pattern) return;
   for (const char* status : {"alive", "leaving", "left", "failed"}) {
     if (pattern->found_in(status)) return;
@@ -85,17 +91,21 @@ int run_members(Invocation& invocation) {
   invocation.add_format_flag();
   if (const auto code = invocation.parse()) return *code;
   if (!invocation.has_valid_format()) return unknown_format(invocation.format());
+  if (!invocation.arguments().empty())
+    return invocation.usage_error("Unexpected argument; filter with -name, -status or -tag");
   if (!role.empty()) {
     fail("Deprecation warning: 'Role' has been replaced with 'Tags'");
     pairs.push_back("role=" + role);
   }
   const auto tags = parse_tags(pairs);
   if (!tags) return fail("Error", tags.error());
-  request.tags = *tags;
+  for (const auto& [tag, expression] : *tags) request.tags[tag] = grouped(expression);
+  request.name = grouped(request.name);
+  const std::string status = std::exchange(request.status, grouped(request.status));
 
   auto response = invocation.call(request, "Error retrieving members");
   if (!response) return 1;
-  warn_of_unknown_status(request.status);
+  warn_of_unknown_status(status);
   auto& members = response->members;
   std::ranges::sort(members, {}, &rpc::MemberRecord::name);
   print_line(invocation.wants_json() ? members_json(members) : members_text(members, detailed));

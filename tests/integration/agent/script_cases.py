@@ -90,7 +90,7 @@ class Scripts(unittest.TestCase):
 
     def test_an_event_that_is_being_coalesced_runs_at_a_stop(self):
         with with_scripts("user=cat >> seen", script_stop_timeout="1h") as a:
-            a.ask("event", "deploy", "v1")
+            a.ask("event", "-coalesce", "deploy", "v1")
             self.assertEqual(a.stop(), 0)
             self.assertEqual(a.read("seen"), "v1\n")
 

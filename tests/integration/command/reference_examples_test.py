@@ -19,6 +19,7 @@ from support.code_blocks import code_block
 from support.harness import PATIENCE, Node, Process, until
 
 SOCKET = "/run/gossipod/http.sock"
+KEY = "A" * 43 + "="
 
 
 def shell(line):
@@ -34,6 +35,7 @@ class Examples(unittest.TestCase):
     def setUp(self):
         self.enterContext(contextlib.chdir(self.enterContext(tempfile.TemporaryDirectory())))
         Path("health").touch()
+        Path("cluster.key").write_text(KEY)
         Path("server").write_text(f'#!/bin/sh\nexec "{sys.executable}" -m http.server "$2"\n')
         Path("server").chmod(0o755)
 
@@ -50,7 +52,7 @@ class Examples(unittest.TestCase):
     def start_agent(self):
         Path("agent.json").write_text(json.dumps({
             "node_name": "web-1", "bind": "10.0.0.1", "tags": {"role": "web"}, "state": True,
-            "http_addr": [f"unix:{SOCKET}"],
+            "http_addr": [f"unix:{SOCKET}"], "encrypt_key": KEY,
             "services": [{"name": "web", "port": 8080, "tags": ["v2"]}]}))
         agent = self.start("gossipod agent -config-file agent.json")
         agent.wait(lambda line: "Log data will now stream" in line, "startup")
@@ -63,7 +65,8 @@ class Examples(unittest.TestCase):
         self.start(second, Node).wait_kind("gathered", members=2)
 
     def test_a_supervised_service(self):
-        seed = self.start("gossipod node --name seed --bind 10.0.0.1:7946 --json", Node)
+        seed = self.start(f"gossipod node --name seed --bind 10.0.0.1:7946 --key {KEY} --json",
+                          Node)
         service = self.start_service(code_block("command-run"))
         seed.wait_kind("join", addr="10.0.0.3:7946")
         until(lambda: '"GET /health HTTP/1.1" 200' in service.stderr(), "a check passes", service)

@@ -41,6 +41,7 @@ class Commands(Case):
                               "Failed to gather member keys: 1/1 nodes reported failure",
                 "keys -install " + KEY: "failed:  a  No keyring to modify",
                 "leave b": "leave takes no arguments",
+                "members -tag a=1 b=2": "Unexpected argument",
                 "members -tag foo": "Error: Invalid tag: 'foo'",
                 "members -name (": "Error retrieving members: Failed to compile regex: ",
                 "monitor -log-level=loud": "Error starting monitor: Unknown log level: LOUD",
@@ -48,16 +49,40 @@ class Commands(Case):
                 "query a b c": "Too many command line arguments.",
                 "query -relay-factor=256 q": "Relay factor must be between 0 and 255",
                 "query -relay-factor=-1 q": "Relay factor must be between 0 and 255",
+                "query -tag a=( q": "Error: Failed to compile regex: ",
+                "query -tag a=b)|(c q": "Error: Failed to compile regex: ",
                 "query -format=xml q": "Invalid format: xml",
                 "rtt": "One or two node names must be specified",
                 "rtt a b c": "One or two node names must be specified",
                 "rtt b": 'Could not find a coordinate for node "b"',
                 "tags": "Usage: gossipod tags",
+                "tags -set a=1 b=2": "Unexpected argument",
                 "tags -set a=" + "x" * 600: "Error setting tags: Encoded length"}.items():
             self.assert_fails(agent, line, text)
 
+    def test_a_flag_after_an_argument_is_an_error(self):
+        agent = self.agent("a", "-state")
+        for line in ("event deploy -coalesce", "event deploy --coalesce=false", "event deploy -h",
+                     "event deploy v1 -rpc-auth=sesame", "query load -no-ack", "join b -replay",
+                     "force-leave b -prune", "rtt a -rpc-addr=b:1", "reach a -format=json",
+                     "services web -all", "state set key -clear", "info x -format=json"):
+            self.assert_fails(agent, line, "Options must precede the arguments; move -")
+            self.assertNotIn("sesame", agent.ask(*line.split(), check=False).stderr)
+
+    def test_events_keep_their_payloads_and_are_coalesced_only_on_request(self):
+        agent = self.agent("a")
+        client = self.connect(agent)
+        stream = client.call("stream", Type="user")
+        payloads = {"deploy api": b"api", "deploy -5": b"-5", "deploy --": b"--",
+                    "-- deploy -coalesce": b"-coalesce", "deploy -- -h": b"-h"}
+        for line in [*payloads, "-coalesce last"]:
+            agent.ask("event", *line.split())
+        records = [client.record(stream) for _ in range(len(payloads) + 1)]
+        self.assertEqual([(each["Payload"], each["Coalesce"]) for each in records],
+                         [*((payload, False) for payload in payloads.values()), (None, True)])
+
     def test_help_shows_defaults(self):
-        for command, flag, default in (("event", "coalesce", "true"), ("info", "format", "text"),
+        for command, flag, default in (("event", "coalesce", "false"), ("info", "format", "text"),
                                        ("query", "relay-factor", "0"),
                                        ("join", "rpc-addr", "127.0.0.1:7373")):
             text = subprocess.check_output([OURS, command, "-help"], text=True)
@@ -86,7 +111,9 @@ class Commands(Case):
         self.assert_prints(b, "members -name a", f"a  {a.address}  alive")
         self.assert_prints(b, "members -detailed -role d.",
                          row + "  Protocol Version: 5  Available Protocol Range: [2, 5]")
-        self.assert_prints(b, "members -tag role=web", "")
+        for partial in ("-tag role=web", "-tag role=d|web", "-name b|c", "-status a|left"):
+            self.assert_prints(b, "members " + partial, "")
+        self.assert_prints(b, "members -tag role=web|db", row)
         self.assert_prints(b, "members -status left -format json", '{\n  "members": null\n}')
         self.assertIn('\n    "z": "\\u003c|\\u003e"\n', b.ask("info", "-format=json").stdout)
         self.assertIn("\nruntime:\n\tarch = ", b.ask("info").stdout)
@@ -113,12 +140,13 @@ class Commands(Case):
 
     def test_query(self):
         agent = self.agent("a", "-tag", "role=web", "-event-handler", "query:echo=cat")
-        for left_out in ("-node=b", "-tag=role=db"):
+        for left_out in ("-node=b", "-tag=role=db", "-tag=role=we", "-tag=role=eb", "-tag=role=",
+                         "-tag=role=we|db", "-tag=role=db|eb"):
             self.assert_prints(agent, f"query {left_out} -timeout=200ms -format=json echo",
                              '{\n  "Acks": null,\n  "Responses": {}\n}')
         self.assert_prints(agent, "query -no-ack -timeout=200ms q",
                          "Query 'q' dispatched\nTotal Responses: 0")
-        query = self.background(agent, "query", "-timeout=1h", "-node=a", "-tag=role=we",
+        query = self.background(agent, "query", "-timeout=1h", "-node=a", "-tag=role=db|we.",
                                 "echo", "hi")
         query.wait_for("Query 'echo' dispatched\nAck from 'a'\nResponse from 'a': hi\n")
         query.process.send_signal(signal.SIGINT)

@@ -107,7 +107,8 @@ def members(scenario):
                  "members -role web", "members -status left", "members -status left -format json",
                  "tags -set x=<&>\u00e4 -delete role", "members -name a",
                  "members -name a -format json", "tags -delete x", "members -name a",
-                 "members -name a -format json", "event deploy", "event -coalesce=false deploy v1"):
+                 "members -name a -format json", "event -coalesce deploy",
+                 "event -coalesce=false deploy v1"):
         scenario.run(a, line)
     scenario.run(a, "rtt b", until="Estimated")
     scenario.run(a, "rtt a b")
@@ -131,6 +132,7 @@ def queries(scenario):
     a, _ = scenario.pair("-event-handler", "query:echo=cat")
     scenario.run(a, "query -timeout=1s echo hi", until="Total Acks: 2\nTotal Responses: 2")
     scenario.run(a, "query -timeout=1s -no-ack -tag role=db echo hi", until="Responses: 1")
+    scenario.run(a, "query -timeout=1s -no-ack -tag role=db|none echo hi", until="Responses: 1")
     scenario.run(a, "query -timeout=1s -node b -relay-factor 1 -format json echo <hi>", until="hi")
     scenario.run(a, "query -timeout=100ms -node nobody -format json echo")
     scenario.run(a, "reachability -verbose", until="Successfully")
@@ -187,6 +189,15 @@ class SameOutput(Case):
 
     def test_queries(self):
         self.compare(queries)
+
+    def test_our_query_matches_whole_tags_of_serf_members(self):
+        agent = self.agent("a", "-tag", "role=db-backup", program=SERF)
+
+        def acks(role):
+            return agent.ask("query", "-timeout=300ms", f"-tag=role={role}", "q",
+                             program=OURS).stdout.count("Ack from")
+        wait_until(lambda: acks("web|db-.*"), "an ack")
+        self.assertEqual([acks("db"), acks("db|web")], [0, 0])
 
     def test_keys(self):
         self.compare(keys)

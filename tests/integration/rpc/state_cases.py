@@ -127,8 +127,8 @@ class StateCommands(StateCase):
             self.assert_fails(a, ["set", "new", "1", *words], limit)
         for words, text in (
                 ("", "one of get"), ("put k v", "one of get"), ("get", "one KEY"),
-                ("get k -node b", "one KEY"), ("set k", "VALUE"), ("set a=1 b=2", "not KEY=VALUE"),
-                ("set a=1", "not KEY=VALUE"),
+                ("get k -node b", "must precede"), ("get k l", "one KEY"), ("set k", "VALUE"),
+                ("set a=1 b=2", "not KEY=VALUE"), ("set a=1", "not KEY=VALUE"),
                 ("set k v -format json", "must precede"), ("delete kept -node b", "must precede"),
                 ("delete -node b kept", "own map"), ("delete", "either"),
                 ("delete -all", "only for list"), ("delete -clear kept", "either"),
