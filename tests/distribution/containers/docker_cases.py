@@ -56,12 +56,16 @@ class Docker(ContainerCase):
             each.wait_for(lambda each=each: self.is_healthy(each), "health")
         self.wait_for_cluster()
 
-    def test_compose_up_restart_after_a_crash_down_and_up(self):
-        write_key, up, members = code_block("container-compose").splitlines()
-        subprocess.run(["sh", "-c", write_key.replace("docker run --rm gossipod", '"$0"'), OURS],
+    def write_key(self, line):
+        """Returns the variables in the resulting .env."""
+        subprocess.run(["sh", "-c", line.replace("docker run --rm gossipod", '"$0"'), OURS],
                        cwd=self.folder, check=True)
         self.assertEqual(0o600, (self.folder / ".env").stat().st_mode & 0o777)
-        self.shell = dict([(self.folder / ".env").read_text().strip().split("=", 1)])
+        return dict([(self.folder / ".env").read_text().strip().split("=", 1)])
+
+    def test_compose_up_restart_after_a_crash_down_and_up(self):
+        up, members = code_block("container-compose").splitlines()
+        self.shell = self.write_key(code_block("container-run").splitlines()[0])
         self.assertEqual("docker compose up --wait", up)
         names = list(self.compose["services"])
         first, *_ = [self.up(name) for name in names]
@@ -95,12 +99,15 @@ class Docker(ContainerCase):
         parser = argparse.ArgumentParser()
         parser.add_argument("--read-only", action="store_true")
         parser.add_argument("--hostname")
+        parser.add_argument("--env-file", choices=[".env"], required=True)
         parser.add_argument("image")
         parser.add_argument("command", nargs=argparse.REMAINDER)
-        given = parser.parse_args(words_after("docker run --rm -d", code_block("container-run")))
+        write_key, start = code_block("container-run").splitlines()
+        env = self.write_key(write_key)
+        given = parser.parse_args(words_after("docker run --rm -d", start))
         container = self.create(lambda _: Spec(
             given.hostname, self.image.entrypoint + given.command, self.image.user,
-            [self.image.group], given.read_only, False, False), RESOLVER)
+            [self.image.group], given.read_only, False, False, env), RESOLVER)
         container.wait_for_line("agent running")
         self.wait_for_cluster()
         self.assertIn("hello", container.run("gossipod", "query", "echo", "hello").stdout)
@@ -112,6 +119,6 @@ class Docker(ContainerCase):
     def test_the_default_command_starts_an_agent(self):
         container = self.create(lambda _: Spec(
             "plain", self.image.entrypoint + self.image.command, self.image.user,
-            [self.image.group], True, True, True), RESOLVER)
+            [self.image.group], True, True, True, self.shell), RESOLVER)
         container.wait_for_line("agent running")
         self.wait_for_cluster()

@@ -5,6 +5,7 @@ import json
 from systemd_fixture import AS_NOBODY, KEY, SECOND_KEY, SOCKET, UNIT, SystemdCase
 
 NEEDS_THE_STATIC_USER = {"dbus": "systemctl is-active dbus"}
+DROP_IN = f"/etc/systemd/system/{UNIT}.service.d/override.conf"
 
 
 class Installation(SystemdCase):
@@ -23,11 +24,11 @@ class Installation(SystemdCase):
 
     def assert_upgraded(self):
         self.wait_for_member("host", "alive")
-        self.assertIn("repairs", self.sh(f"{AS_NOBODY} gossipod maint"))
+        self.assertIn("repairs", self.sh("gossipod maint -rpc-addr 127.0.0.1:7373"))
+        self.assertIn("rpc_auth", self.sh(f"{AS_NOBODY} gossipod maint", succeeds=False))
         self.sh(f"gossipod keys -use {SECOND_KEY}; gossipod maint -disable")
         self.assertEqual([SECOND_KEY, KEY], json.loads(self.sh("cat /var/lib/gossipod/keyring")))
         self.wait_for_checks(NEEDS_THE_STATIC_USER, "passing")
-        self.assertRegex(self.warnings(), "7373.*rpc_auth")
 
     def test_a_fresh_package(self):
         self.install()
@@ -46,16 +47,36 @@ class Installation(SystemdCase):
             self.sh(f"systemd-run --unit={user} --uid={user} -p Type=notify "
                     "gossipod agent -node=other -bind=127.0.0.1:7001")
             self.assertIn(member, self.sh("gossipod members"))
-            self.assertIn("other", self.sh(f"{AS_NOBODY} gossipod members"))
+            self.assertIn("other", self.sh(
+                f"runuser -u {user} -- gossipod members -rpc-addr 127.0.0.1:7373"))
             self.sh(f"systemctl stop {user}")
 
-    def test_clients_prefer_the_port_on_a_host_that_keeps_it(self):
+    def test_an_upgrade_with_an_invalid_configuration_leaves_the_agent_running(self):
         self.start_cluster()
-        self.sh("install -D -t /etc/systemd/system/gossipod-agent.service.d "
-                "/usr/share/gossipod/keep-rpc-port.conf")
-        self.sh("systemd-run --uid=nobody -p Type=notify "
-                "gossipod agent -node=other -bind=127.0.0.1:7001")
-        self.assertIn("other", self.sh("gossipod members"))
+        self.sh("useradd --groups gossipod anna")
+        pid = self.show("MainPID")
+        for path, text, mode, reason in (
+                ("/etc/gossipod/more.json", '{"log_levle": "info"}', 0o644, "log_levle"),
+                ("/etc/gossipod/more.json", "{}", 0o600, "more.json"),  # only root can read it
+                (DROP_IN, "[Service]\nEnvironment=GOSSIPOD_PROFILE=moon\n", 0o644, "moon"),
+                (DROP_IN, "[Service]\nExecStart=\nExecStart=true\n", 0o644, "ExecStart=")):
+            self.write(path, text, mode)
+            self.assertRegex(self.install(), f"(?s){reason}.*not restarted")
+            self.assertEqual(pid, self.show("MainPID"))
+            self.sh(f"runuser -u anna gossipod members; rm {path}")
+        self.assertNotIn("validate", self.sh("systemctl list-units --all; ls /run/systemd/system"))
+
+    def test_an_upgrade_validates_with_the_units_credentials_and_runs_no_hooks(self):
+        self.start_cluster(keyring_file=None, require_key=True)
+        self.write("/etc/credstore/token", KEY, 0o600)
+        self.write("/etc/gossipod/more.json",
+                   json.dumps({"http_token_file": f"/run/credentials/{UNIT}.service/token"}))
+        self.write(DROP_IN, "[Service]\nLoadCredential=token\n"
+                            "ExecStartPost=sh -c 'echo started >>hooks'\n")
+        pid = self.show("MainPID")
+        self.assertNotIn("not restarted", self.install())
+        self.assertNotEqual(pid, self.show("MainPID"))
+        self.assertEqual("started", self.sh("cat /var/lib/gossipod/hooks"))
 
     def test_a_package_installed_while_systemd_is_not_running(self):
         self.sh("mv /run/systemd/system /run/systemd/hidden")

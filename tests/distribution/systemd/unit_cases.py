@@ -74,9 +74,15 @@ class Access(SystemdCase):
         self.sh("gossipod members -rpc-addr 127.0.0.1:7373", succeeds=False)
         self.sh("SERF_RPC_ADDR=127.0.0.1:7373 gossipod members", succeeds=False)
         self.sh("systemd-run -p Type=notify gossipod agent -node other -bind 127.0.0.1:7001")
-        for user in ("", AS_NOBODY):
-            self.assertIn("other", self.sh(f"{user} gossipod members"))
+        self.assertIn("other", self.sh("gossipod members"))
+        self.assertIn("rpc_auth", self.sh(f"{AS_NOBODY} gossipod members", succeeds=False))
         self.assertIn("peer", self.sh(f"SERF_RPC_ADDR={SOCKET} gossipod members"))
+
+    def test_other_users_read_no_check_output(self):
+        self.start_cluster()
+        self.assertEqual("200", self.sh(f"{STATUS_OF}/v1/checks"))
+        self.assertEqual("401", self.sh(f"{AS_NOBODY} {STATUS_OF}/v1/checks"))
+        self.assertEqual("200", self.sh(f"{AS_NOBODY} {STATUS_OF}/metrics"))
 
     def test_a_handler_can_call_the_client(self):
         self.start_cluster(event_handlers=["user:mark=gossipod tags -set marked=yes"])
