@@ -145,11 +145,6 @@ class Addresses(unittest.TestCase):
         with Agent("a", "-rpc-socket=./rpc.sock", rpc="unix:rpc.sock") as a:
             self.assertIn("a", a.members())
 
-    def test_an_open_port_beside_the_rpc_socket_gets_a_warning(self):
-        for config in ({}, {"rpc_auth": "x"}, {"rpc_addr": "unix:s"}, {"rpc_addr": "unix:t"}):
-            done = execute("agent", "-validate", "-rpc-socket=s", config=config)
-            self.assertEqual("drain services; set rpc_addr to unix:s" in done.stderr, not config)
-
     def test_validate_refuses_what_can_never_start(self):
         for flags, cause in (
                 ("-bind=:7373", "rpc_addr: port 7373 is also used by bind"),

@@ -86,8 +86,8 @@ class Output(unittest.TestCase):
 
     def test_each_warning_and_problem_of_the_configuration_has_a_level(self):
         journal = ["sh", "-c", 'JOURNAL_STREAM=$(stat -c %d:%i output) exec "$@"', "sh"]
-        with Agent("a", "-rpc-socket=s", config={}, prefix=journal) as a:
-            a.wait_for_line("^<4>==> Warning: .*set rpc_addr to unix:s")
+        with Agent("a", "-rejoin", config={}, prefix=journal) as a:
+            a.wait_for_line("^<4>==> Warning: .*enabled without snapshot file")
             a.write("config.json", {"x": 1, "y": 1})
             a.signal(signal.SIGHUP)
             a.wait_for_line("^<3>==> Error decoding .*unknown key", 2)

@@ -88,17 +88,6 @@ void adjust_addresses(Settings& settings) {
   }
 }
 
-// The socket's permissions suggest a protection that the port does not have.
-void warn_of_open_rpc_port(Settings& settings) {
-  if (settings.rpc_socket.empty() || settings.rpc_addr.starts_with("unix:") ||
-      !settings.rpc_auth.empty())
-    return;
-  add_warning(settings, "rpc_addr",
-              fmt::format("is {}, where every local user can list the keys and drain services; "
-                          "set rpc_addr to unix:{}, or set rpc_auth",
-                          settings.rpc_addr, settings.rpc_socket));
-}
-
 }  // namespace
 
 void adjust_settings(Settings& settings) {
@@ -106,7 +95,6 @@ void adjust_settings(Settings& settings) {
   adjust_durations(settings);
   adjust_addresses(settings);
   merge_listeners(settings);
-  warn_of_open_rpc_port(settings);
   settings.retry_max_attempts = std::max<std::int64_t>(settings.retry_max_attempts, 0);
   if (settings.rejoin_after_leave && settings.snapshot_path.empty()) {
     settings.notes.emplace_back("Warning: 'RejoinAfterLeave' enabled without snapshot file");
