@@ -63,7 +63,8 @@ std::vector<Setting> own_settings() {
        "Do not use mDNS over IPv6"},
 
       {"rpc_addr", &S::rpc_addr, rpc, "rpc-addr ADDRESS",
-       "RPC address: host:port, which every local user can reach, or unix:PATH"},
+       "RPC address: host:port, for root and the agent's user unless rpc_auth is set, or "
+       "unix:PATH"},
       {"rpc_socket", &S::rpc_socket, rpc, "rpc-socket FILE", "Additional Unix socket for RPC"},
       {"rpc_auth", &S::rpc_auth, rpc, "",
        "Token that RPC clients must present. It has no flag, because other users can read a "
