@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/agent/view/host_table.h"
+#include "app/agent/view/same_host.h"
 #include "app/net/on_io.h"
 #include "app/seeds/seed_lists.h"
 #include "base/text.h"
@@ -23,9 +23,8 @@ bool is_fixed_seed(const std::string& seed) {
 
 bool knows_other_host(const Gossipod& node) {
   const Member self = node.local_member();
-  const HostTable hosts{self.name, self.endpoint};
   return std::ranges::any_of(node.members(), [&](const MemberEntry& member) {
-    return member.name() != self.name && !hosts.is_local(member.endpoint(), member.metadata());
+    return member.name() != self.name && !is_on_host_of(self, member.endpoint(), member.metadata());
   });
 }
 
