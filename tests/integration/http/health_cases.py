@@ -115,12 +115,33 @@ class IsolatedState(IsolatedStateCase):
         others.fail("c")
         self.assert_not_isolated(a)
 
+    def test_a_small_cluster_gets_errors_instead_of_empty_lists(self):
+        empty = ("/v1/services?name=web", "/v1/members?tag=role=web&state=alive",
+                 "/sd/prometheus?tag=role=web&state=alive", "/sd/prometheus?service=new")
+        for names in ("b", "bc"):
+            a = self.agent("a", "-tag=role=db")
+            others = self.stand_ins(a, {name: {"role": "web"} for name in names})
+            for name in names:
+                others.fail(name)
+            for path in empty:
+                self.assertEqual(a.call("GET", path).outcome(), "503 blind", path)
+            self.assertEqual(a.ask("services", "web", check=False).returncode, 1)
+            self.assertIn("db", a.ask("services").stdout)
+            self.assertFalse(a.get("/v1/services")["blind"])
+            self.assertEqual(len(a.get("/sd/prometheus?port=1")), len(names) + 1)
+            self.assert_not_isolated(a)
+            for name in names:
+                a.ask("force-leave", name)
+            for path in empty:
+                a.wait_for_answer(path)
+
     def test_not_when_all_left_gracefully(self):
         a = self.agent("a")
         others = self.stand_ins(a, THREE)
         for name in THREE:
             others.leave(name)
         self.assert_not_isolated(a)
+        self.assertEqual(a.get("/v1/services")["services"], [])
 
     def test_blind_max_applies_at_startup_and_after_failures(self):
         a = self.agent("a", "-retry-join", free_address(), "-blind-max=300ms", "-sd-file=t.json")

@@ -14,7 +14,7 @@ set(links "")
 if(GOSSIPOD_WITH_OUTLETS)
   list(APPEND sources agent/catalog/history_test.cc agent/diagnostics/reach_test.cc
                       agent/dns/protocol_test.cc agent/dns/rate_limiter_test.cc
-                      agent/http/requests_test.cc agent/view/return_wait_test.cc)
+                      agent/http/requests_test.cc agent/view/view_machine_test.cc)
   if(GOSSIPOD_WITH_CARES)
     list(APPEND sources agent/dns/zone_test.cc)
     set(links PkgConfig::cares)

@@ -3,7 +3,7 @@
 
 #include <asio/post.hpp>
 
-#include "app/agent/view/view_status.h"
+#include "app/agent/view/view_driver.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -27,7 +27,7 @@ struct ServiceDiscovery::State final : EventHandler {
   asio::io_context& io;
   const Settings& settings;
   Listeners listeners;
-  std::unique_ptr<ViewStatus> status;
+  std::unique_ptr<ViewDriver> status;
 };
 
 ServiceDiscovery::ServiceDiscovery(asio::io_context& io, Log&, const Settings& settings,
@@ -50,7 +50,7 @@ Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, co
   if (const auto checked = check(state_->settings); !checked) return checked.error();
   State& s = *state_;
   s.listeners = std::move(listeners);
-  s.status = std::make_unique<ViewStatus>(s.io, node, config, s.settings, [&s](const View& view) {
+  s.status = std::make_unique<ViewDriver>(s.io, node, config, s.settings, [&s](const View& view) {
     asio::post(s.io, [&s, view] { s.listeners.view(view); });
   });
   return Addresses{};

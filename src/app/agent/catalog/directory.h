@@ -61,6 +61,7 @@ class Directory {
 
   [[nodiscard]] const View& view() const { return view_; }
   [[nodiscard]] bool isolated() const { return view_.isolated; }
+  [[nodiscard]] bool incomplete() const { return view_.incomplete; }
   void set_view(const View& view) { view_ = view; }
 
  private:

@@ -97,13 +97,17 @@ void Dispatcher::publish(ServiceFeed::Changes changes, EventLog::Time happened) 
 }
 
 void Dispatcher::on_view(const View& view) {
-  const bool was_isolated = context_.directory.isolated();
+  const View before = context_.directory.view();
   context_.directory.set_view(view);
   feed_.on_view(view);
   if (listeners_.view) context_.on_agent([&listener = listeners_.view, view] { listener(view); });
-  if (view.isolated && !was_isolated && context_.directory.members().size() > 1 &&
-      !first_interface(context_.settings).empty())
-    context_.warn("agent: No peer is reachable; service discovery returns errors until one is");
+  if (context_.directory.members().size() > 1 && !first_interface(context_.settings).empty()) {
+    if (view.isolated && !before.isolated) {
+      context_.warn("agent: No peer is reachable; service discovery returns errors until one is");
+    } else if (view.alone && view.incomplete && !before.alone) {
+      context_.warn("agent: No peer is reachable; empty answers become errors until one is");
+    }
+  }
   target_file_.on_change();
 }
 

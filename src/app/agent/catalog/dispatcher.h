@@ -8,7 +8,7 @@
 #include "app/agent/catalog/service_feed.h"
 #include "app/agent/catalog/target_file.h"
 #include "app/agent/catalog/tracker.h"
-#include "app/agent/view/view_status.h"
+#include "app/agent/view/view_driver.h"
 
 namespace gossipod::app::agent {
 
@@ -38,7 +38,7 @@ class Dispatcher {
   Tracker tracker_;
   TargetFile target_file_;
   ServiceFeed feed_;
-  ViewStatus status_;
+  ViewDriver status_;
   EventLog::Time happened_;  // time of the event being processed
 };
 

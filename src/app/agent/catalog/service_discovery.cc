@@ -193,7 +193,7 @@ void ServiceDiscovery::services(const std::string& name, bool all,
   if (!name.empty()) selection.names.push_back(name);
   state_->post([&s = *state_, selection, done] {
     done(service_page(s.context->catalog, selection, s.services->events.last_id(),
-                      s.context->directory.isolated())
+                      s.context->directory.view())
              .json);
   });
 }

@@ -72,7 +72,7 @@ std::optional<ServiceCursor> ServiceCursor::parse(std::string_view text) {
 }
 
 ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& selection,
-                         const std::string& event, bool isolated) {
+                         const std::string& event, const View& view) {
   std::string text = R"({"services":[)";
   std::size_t count = 0;
   const ServiceCatalog::Instance* last = nullptr;
@@ -88,9 +88,10 @@ ServicePage service_page(const ServiceCatalog& catalog, const ServiceSelection& 
     return true;
   });
   rest["event"] = event;
-  rest["blind"] = isolated;
+  const bool refused = count == 0 && view.incomplete;
+  rest["blind"] = view.isolated || refused;
   text.append("],").append(json_line(rest).substr(1));
-  return {std::move(text), count == 0};
+  return {std::move(text), refused};
 }
 
 Json service_event_json(const ServiceChange& change) {

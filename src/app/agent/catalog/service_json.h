@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "app/agent/catalog/service_catalog.h"
+#include "app/agent/view/view.h"
 #include "app/text/event_json.h"
 
 namespace gossipod::app::agent {
@@ -34,13 +35,13 @@ struct ServiceSelection {
 
 struct ServicePage {
   std::string json;
-  bool empty = true;
+  bool refused = false;  // it is empty, but the agent may lack members
 };
 
 // `event` is the id of the last event that the page reflects.
 [[nodiscard]] ServicePage service_page(const ServiceCatalog& catalog,
                                        const ServiceSelection& selection, const std::string& event,
-                                       bool isolated);
+                                       const View& view);
 [[nodiscard]] Json service_event_json(const ServiceChange& change);
 
 }  // namespace gossipod::app::agent

@@ -21,6 +21,8 @@ struct MemberFilter {
 struct Targets {
   std::string json;
   std::size_t left_out = 0;  // members or instances without a usable port
+
+  [[nodiscard]] bool empty() const { return json.starts_with("[]"); }
 };
 
 // Dead members are included by default, so that alerts on `up == 0` fire. `port` applies to members

@@ -84,6 +84,8 @@ class Zone::Lookup {
     } else if (name == "ns" && query_.type == address_type(local)) {
       add_answer(query_.type, as_text(local.address()));
     }
+    if (!has_answer_ && zone_.directory_.incomplete() && depends_on_others(name, group))
+      return Rcode::servfail;
     if (!has_answer_) add_soa(Section::authority);
     return exists ? Rcode::noerror : Rcode::nxdomain;
   }
@@ -104,6 +106,16 @@ class Zone::Lookup {
   }
 
  private:
+  // Whether a member that this agent cannot reach could supply the missing records.
+  [[nodiscard]] bool depends_on_others(std::string_view name, HostGroup* group) const {
+    if (group == nullptr) return !is_fixed_name(name);
+    if (name.ends_with(".node") || name.ends_with(".addr")) return false;
+    if (query_.type != DnsType::a && query_.type != DnsType::aaaa)
+      return query_.type == DnsType::srv;
+    // Clients ask for both families, and some discard the addresses of one if the other fails.
+    return group->with_record(DnsType::a).empty() && group->with_record(DnsType::aaaa).empty();
+  }
+
   // Returns null unless `name` is an alias. The names of RFC 2782 never are, because a cached alias
   // would hide their SRV records.
   const Address* pick_host_name(std::string_view name) {

@@ -1,1 +1,1 @@
-gossipod_app_sources(catalog contact_test.cc host_table.cc view_status.cc)
+gossipod_app_sources(catalog view_driver.cc view_machine.cc)

@@ -12,7 +12,10 @@ struct View {
   // It expects other hosts but reaches none. Clients then get errors, because they keep their last
   // list on an error but accept an empty one. The released interfaces call this "blind".
   bool isolated = false;
-  bool alone = false;     // the same, but also after blind_max
+  // It may lack healthy members, so negative answers become errors. This is true while it is
+  // isolated, and also if it is cut off from fewer than three hosts, which may really have failed.
+  bool incomplete = false;
+  bool alone = false;     // it reaches no other host, even after blind_max
   bool in_doubt = false;  // it is finding out whether it is isolated
 
   friend bool operator==(const View&, const View&) = default;

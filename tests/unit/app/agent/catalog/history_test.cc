@@ -1,4 +1,4 @@
-// Tests of the directory, recorder, explanations, isolation guard and event log.
+// Tests of the directory, recorder, explanations and event log.
 #include <gtest/gtest.h>
 
 #include <deque>
@@ -8,7 +8,6 @@
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/tracker.h"
 #include "app/agent/diagnostics/explanation.h"
-#include "app/agent/view/isolation_guard.h"
 #include "base/rng.h"
 #include "unit/serf/virtual_fleet.h"
 
@@ -171,45 +170,6 @@ TEST(Explanation, DescribesOnlyTheLastIncident) {
   EXPECT_PRED_FORMAT2(IsSubstring, "This agent was degraded", text(MemberState::alive));
   steps.push_back({Kind::leave, t + 1h, "web-7", Cause::goodbye});
   EXPECT_PRED_FORMAT2(IsSubstring, ": it announced a graceful leave.", text(MemberState::left));
-}
-
-TEST(AgentIsIsolated, WhenThreeOrMorePeersFail) {
-  const IsolationGuard::Time t;
-  const auto after = [&](std::size_t alive, std::size_t lost, bool graceful_leave) {
-    IsolationGuard guard{10min};
-    guard.on_members(t, alive, 0, false);
-    guard.on_members(t, 0, lost, graceful_leave);
-    EXPECT_FALSE(guard.until(t + 10min));
-    return guard.until(t + 9min).has_value();
-  };
-  EXPECT_TRUE(after(3, 3, false));
-  EXPECT_FALSE(after(2, 5, false));
-  EXPECT_FALSE(after(5, 1, false));
-  EXPECT_FALSE(after(5, 4, true));
-}
-
-TEST(AgentIsIsolated, UntilAllFailedMembersAreRemoved) {
-  const IsolationGuard::Time t;
-  IsolationGuard guard{10min};
-  guard.on_members(t, 3, 0, false);
-  guard.on_isolated(t);
-  guard.on_members(t, 0, 1, true);
-  EXPECT_TRUE(guard.until(t));
-  guard.on_members(t, 0, 0, true);
-  EXPECT_FALSE(guard.until(t));
-}
-
-TEST(AgentIsIsolated, FromIsolationUntilReconnection) {
-  const IsolationGuard::Time t;
-  IsolationGuard guard{10min};
-  guard.on_members(t, 3, 0, false);
-  guard.on_members(t, 2, 1, false);
-  guard.on_isolated(t);
-  guard.on_isolated(t + 1min);
-  guard.on_members(t + 2min, 1, 2, false);
-  EXPECT_EQ(guard.until(t + 2min), t + 10min);
-  guard.on_reconnected();
-  EXPECT_FALSE(guard.until(t + 2min));
 }
 
 TEST(EventStream, ALaggingReaderIsResetOnlyForSelectedKinds) {

@@ -56,6 +56,20 @@ Texts texts(const std::string& response) {
   return {found.begin(), found.end()};
 }
 
+TEST_F(DnsZone, AnIncompleteViewGivesNoNegativeAnswerThatOtherMembersCouldChange) {
+  put("a", "10.0.0.1", {{"role", "web"}});
+  put("b", "10.0.0.2", {{"role", "v2.db"}});
+  directory.set_view({.incomplete = true});
+  EXPECT_EQ(summary(ask("web.service")), "NOERROR 1/0/0");
+  for (const char* name : {"api.service", "_api._tcp", "c.node", "api.role.tag", "db.service"})
+    EXPECT_EQ(summary(ask(name)), "SERVFAIL 0/0/0") << name;
+  EXPECT_EQ(summary(ask("api.service", DnsType::any)), "SERVFAIL 0/0/0");
+  EXPECT_EQ(summary(ask("web.service", DnsType::srv)), "SERVFAIL 0/0/0");  // `a` has no port
+  for (const char* name : {"web.service", "a.node", "service", "role.tag"})
+    EXPECT_EQ(summary(ask(name, DnsType::aaaa)), "NOERROR 0/1/0") << name;
+  EXPECT_EQ(summary(ask("web.service", DnsType::txt)), "NOERROR 0/1/0");
+}
+
 TEST_F(DnsZone, AnswersFollowEveryChange) {
   std::mt19937 random{7};
   for (int step = 0; step < 2000; ++step) {
