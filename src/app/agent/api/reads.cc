@@ -149,7 +149,7 @@ void get_members(const Call& call) {
         .append(json_line(member_json(at->second, call.context.monitor)));
     last = at->first;
   }
-  if (count == 0 && call.context.directory.isolated()) return call.reply(isolated_problem());
+  if (count == 0 && call.context.directory.incomplete()) return call.reply(isolated_problem());
   Json rest;
   rest["next"] = next;
   rest["event"] = call.resources.events.last_id();
@@ -188,6 +188,10 @@ void get_targets(const Call& call) {
                                 parameters->port.value_or(call.context.settings.sd_port))
                       : service_targets(directory, role, parameters->filter, parameters->services,
                                         parameters->service_tags, parameters->port.value_or(0));
+  // Without a state filter, dead members match too, so then only their ports are missing.
+  const bool lacks_only_ports = found.left_out > 0 && parameters->filter.states.empty();
+  if (found.empty() && directory.incomplete() && !lacks_only_ports)
+    return call.reply(isolated_problem());
   call.reply(http::Response{200, "application/json", std::move(found.json)}.with(
       "X-Gossipod-Left-Out", std::to_string(found.left_out)));
 }

@@ -47,10 +47,9 @@ SerfAsync::Done<std::string> answer_local_services(const Call& call) {
 void get_services(const Call& call) {
   ServiceSelection selection{.limit = client_limits::instances_per_page};
   if (!read_query(call, std::bind_front(select_services, std::ref(selection)))) return;
-  const bool isolated = call.context.directory.isolated();
-  ServicePage page =
-      service_page(call.context.catalog, selection, call.resources.events.last_id(), isolated);
-  if (page.empty && isolated) return call.reply(isolated_problem());
+  ServicePage page = service_page(call.context.catalog, selection, call.resources.events.last_id(),
+                                  call.context.directory.view());
+  if (page.refused) return call.reply(isolated_problem());
   call.reply({200, "application/json", std::move(page.json)});
 }
 
