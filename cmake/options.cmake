@@ -2,15 +2,13 @@
 # another project the library alone. The presets, which are for work on gossipod, add the rest.
 include(GNUInstallDirs)
 
-# AUTO: if it is there; ON: or fail. cmake/parts.cmake looks.
-set(GOSSIPOD_ASIO AUTO CACHE STRING "Asio backend and gossipod/asio.h: AUTO, ON or OFF")
-set(GOSSIPOD_IO_URING AUTO CACHE STRING "io_uring backend (liburing): AUTO, ON or OFF")
-set(GOSSIPOD_CARES AUTO CACHE STRING "Host names as seeds (c-ares): AUTO, ON or OFF")
-set(GOSSIPOD_RE2 AUTO CACHE STRING "Serf tag filters (RE2): AUTO, ON or OFF")
-set(GOSSIPOD_TLS AUTO CACHE STRING "TLS transport and HTTPS checks (libssl): AUTO, ON or OFF")
-set(GOSSIPOD_OUTLETS AUTO CACHE STRING "Agent HTTP and DNS (Boost.Beast): AUTO, ON or OFF")
-set_property(CACHE GOSSIPOD_ASIO GOSSIPOD_IO_URING GOSSIPOD_CARES GOSSIPOD_RE2 GOSSIPOD_TLS
-  GOSSIPOD_OUTLETS PROPERTY STRINGS AUTO ON OFF)
+# Each of these needs its dependency unless it is OFF. See cmake/parts.cmake.
+option(GOSSIPOD_ASIO "Asio backend and gossipod/asio.h" ON)
+option(GOSSIPOD_IO_URING "io_uring backend (liburing); ignored except on Linux" ON)
+option(GOSSIPOD_CARES "Host names as seeds (c-ares)" ON)
+option(GOSSIPOD_RE2 "Serf tag filters (RE2)" ON)
+option(GOSSIPOD_TLS "TLS transport and HTTPS checks (libssl)" ON)
+option(GOSSIPOD_OUTLETS "Agent HTTP and DNS (Boost.Beast)" ON)
 option(GOSSIPOD_OWN_LOOP "Allow a build without an I/O backend, for a custom event loop" OFF)
 
 option(GOSSIPOD_COMMAND "Build the gossipod command (Linux only)" ${gossipod_command_default})

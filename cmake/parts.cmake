@@ -43,24 +43,22 @@ endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig QUIET)
 
-# gossipod_part(CARES <found> <what is lost without it, and how to install it>)
+# gossipod_part(CARES <found> <the dependency, its purpose and its package>)
 #
-# Declares an optional component. GOSSIPOD_CARES is the request (AUTO, ON or OFF), and
-# GOSSIPOD_WITH_CARES is the result.
-function(gossipod_part part found remedy)
-  set(with OFF)
+# Declares an optional component. The option GOSSIPOD_CARES requires it, and GOSSIPOD_WITH_CARES
+# says whether it is built. AUTO, which existing build directories have cached, means ON.
+function(gossipod_part part found dependency)
   string(TOUPPER "${GOSSIPOD_${part}}" wanted)
   if(NOT wanted MATCHES "^(AUTO|ON|YES|TRUE|Y|1|OFF|NO|FALSE|N|0)$")
-    message(FATAL_ERROR "GOSSIPOD_${part} is \"${GOSSIPOD_${part}}\"; it must be AUTO, ON or OFF")
-  elseif(wanted AND found)
-    set(with ON)
-  elseif(wanted STREQUAL "AUTO")
-    message(STATUS "gossipod: ${remedy}")
-  elseif(wanted)
-    set(gossipod_missing "${gossipod_missing}\n  * ${remedy}. To do without: -DGOSSIPOD_${part}=OFF"
-      PARENT_SCOPE)
+    message(FATAL_ERROR "GOSSIPOD_${part} is \"${GOSSIPOD_${part}}\"; it must be ON or OFF")
   endif()
-  set(GOSSIPOD_WITH_${part} ${with} PARENT_SCOPE)
+  set(GOSSIPOD_WITH_${part} OFF PARENT_SCOPE)
+  if(wanted AND found)
+    set(GOSSIPOD_WITH_${part} ON PARENT_SCOPE)
+  elseif(wanted)
+    set(gossipod_missing
+      "${gossipod_missing}\n  * ${dependency}. To do without: -DGOSSIPOD_${part}=OFF" PARENT_SCOPE)
+  endif()
 endfunction()
 
 set(liburing_MODULE_NAME liburing)
@@ -73,48 +71,43 @@ if(PKG_CONFIG_FOUND)
     pkg_check_modules(re2 QUIET IMPORTED_TARGET ${re2_MODULE_NAME})
   endif()
 endif()
-gossipod_part(IO_URING "${liburing_FOUND}"
-  "liburing 2.3 was not found, so the io_uring backend is disabled (Debian: liburing-dev)")
+set(GOSSIPOD_WITH_IO_URING OFF)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  gossipod_part(IO_URING "${liburing_FOUND}"
+    "liburing 2.3, for the io_uring backend (Debian: liburing-dev and pkg-config)")
+endif()
 gossipod_part(CARES "${cares_FOUND}"
-  "c-ares was not found, so seeds must be IP addresses (Debian: libc-ares-dev)")
-gossipod_part(RE2 "${re2_FOUND}"
-  "RE2 was not found, so Serf's filters match no tags (Debian: libre2-dev)")
+  "c-ares, for host names (Debian: libc-ares-dev and pkg-config)")
+gossipod_part(RE2 "${re2_FOUND}" "RE2, for Serf's tag filters (Debian: libre2-dev and pkg-config)")
 set(libssl_found OFF)
 if(TARGET OpenSSL::SSL)
   set(libssl_found ON)
 endif()
-gossipod_part(TLS ${libssl_found}
-  "OpenSSL's libssl was not found, so TLS and HTTPS checks are disabled (Debian: libssl-dev)")
+gossipod_part(TLS ${libssl_found} "OpenSSL's libssl, for TLS and HTTPS checks (Debian: libssl-dev)")
 if(TARGET PkgConfig::re2)  # some versions ask for -std=c++11
   set_property(TARGET PkgConfig::re2 PROPERTY INTERFACE_COMPILE_OPTIONS "")
 endif()
 
-# Many systems forbid io_uring, so a top-level build omits Asio only on explicit request. Asio needs
-# exceptions.
+if(GOSSIPOD_ASIO AND NOT GOSSIPOD_EXCEPTIONS)
+  message(FATAL_ERROR "gossipod: the Asio backend needs exceptions, and containers often block "
+    "io_uring. Set -DGOSSIPOD_EXCEPTIONS=ON. To do without: -DGOSSIPOD_ASIO=OFF")
+endif()
 find_path(GOSSIPOD_ASIO_INCLUDE asio/io_context.hpp)
 set(asio_found OFF)
 if(EXISTS "${GOSSIPOD_ASIO_INCLUDE}/asio/io_context.hpp")
   set(asio_found ON)
 endif()
-set(asio_wanted ${GOSSIPOD_ASIO})
-if(GOSSIPOD_ASIO STREQUAL "AUTO")
-  if(NOT GOSSIPOD_EXCEPTIONS)
-    set(GOSSIPOD_ASIO OFF)
-  elseif(PROJECT_IS_TOP_LEVEL)
-    set(GOSSIPOD_ASIO ON)
-  endif()
-endif()
-gossipod_part(ASIO ${asio_found} "Asio was not found, so the Asio backend is disabled (Debian: \
-libasio-dev; elsewhere: -DGOSSIPOD_ASIO_INCLUDE=<folder>)")
+gossipod_part(ASIO ${asio_found} "Asio, for the backend that also runs where io_uring is blocked \
+(Debian: libasio-dev; elsewhere: -DGOSSIPOD_ASIO_INCLUDE=<folder>)")
 if(GOSSIPOD_WITH_ASIO)
   target_include_directories(gossipod_options SYSTEM INTERFACE ${GOSSIPOD_ASIO_INCLUDE})
 endif()
 
 set(GOSSIPOD_WITH_OUTLETS OFF)
-if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
+if(GOSSIPOD_COMMAND AND GOSSIPOD_ASIO)
   find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/parser.hpp)
   gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
-    "Boost.Beast was not found, so the agent has no HTTP or DNS interface (Debian: libboost-dev)")
+    "Boost.Beast, for the agent's HTTP and DNS interfaces (Debian: libboost-dev)")
 endif()
 
 if(NOT gossipod_missing STREQUAL "")
@@ -126,18 +119,4 @@ if(NOT GOSSIPOD_WITH_ASIO AND NOT GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_OWN_LO
   message(FATAL_ERROR "gossipod: an I/O backend is required. Install and enable Asio or liburing "
     "(Debian: libasio-dev, or liburing-dev and pkg-config). If your program provides its own "
     "event loop, set -DGOSSIPOD_OWN_LOOP=ON")
-endif()
-
-# A status line is easy to miss in another project's output, and these gaps show only at run time.
-# An explicit OFF confirms the choice.
-if(NOT PROJECT_IS_TOP_LEVEL)
-  if(GOSSIPOD_WITH_IO_URING AND NOT GOSSIPOD_WITH_ASIO AND asio_wanted)
-    message(WARNING "gossipod: io_uring is the only I/O backend, and containers often block it. "
-      "The Asio backend needs Asio (Debian: libasio-dev) and exceptions. To do without: "
-      "-DGOSSIPOD_ASIO=OFF")
-  endif()
-  if(GOSSIPOD_CARES AND NOT GOSSIPOD_WITH_CARES)
-    message(WARNING "gossipod: host names cannot be resolved, so seeds must be IP addresses. "
-      "Install c-ares (Debian: libc-ares-dev and pkg-config). To do without: -DGOSSIPOD_CARES=OFF")
-  endif()
 endif()

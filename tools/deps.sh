@@ -238,7 +238,7 @@ check_without_apt() {
   if [[ test =~ ^($groups)$ ]]; then tests=ON; fi
   folder=$(mktemp -d)
   trap 'rm -rf "$folder"' EXIT
-  # RE2 is optional, and the search for it can be slow.
+  # The search for RE2 can be slow, so only the build itself requires it.
   cmake -S "$project" -B "$folder" -G Ninja -DGOSSIPOD_TESTS=$tests -DGOSSIPOD_RE2=OFF >/dev/null ||
     fail "install what CMake lists above, or add its folder to the variable CMAKE_PREFIX_PATH."
 }

@@ -77,7 +77,8 @@ configure_ours() {
   printf 'Name: c-ares\nDescription: DNS\nVersion: 1.18.1\nCflags: -I%s\nLibs: %s\n' \
     "$tree/usr/include" "$3" >"$pc/libcares.pc"
   PKG_CONFIG_LIBDIR=$pc configure . "$work/build" -DGOSSIPOD_COMMAND=OFF -DGOSSIPOD_EXAMPLES=OFF \
-    -DGOSSIPOD_WERROR=ON -DGOSSIPOD_ASIO=ON "-DGOSSIPOD_ASIO_INCLUDE=$tree/usr/include" \
+    -DGOSSIPOD_WERROR=ON -DGOSSIPOD_IO_URING=OFF -DGOSSIPOD_RE2=OFF \
+    "-DGOSSIPOD_ASIO_INCLUDE=$tree/usr/include" \
     "-DOPENSSL_INCLUDE_DIR=$tree/usr/include" "-DZLIB_INCLUDE_DIR=$tree/usr/include" \
     "-DOPENSSL_CRYPTO_LIBRARY=$1" "-DOPENSSL_SSL_LIBRARY=${1/libcrypto./libssl.}" \
     "-DZLIB_LIBRARY=$2" "${@:4}"
@@ -144,7 +145,7 @@ compile() {  # compile <system> <Zig target> <CMake name> <CMake arguments ...>
   take_headers asio asio.hpp
   touch "$tree/usr/lib/none.a"  # nothing is linked, but CMake looks for libraries
   configure_ours "$tree/usr/lib/none.a" "$tree/usr/lib/none.a" "" \
-    -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY -DGOSSIPOD_IO_URING=OFF \
+    -DCMAKE_TRY_COMPILE_TARGET_TYPE=STATIC_LIBRARY \
     "${@:4}" && build "$work/build" gossipod_library_static && result=compiles
 }
 

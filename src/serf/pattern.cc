@@ -37,7 +37,8 @@ bool Pattern::found_in(std::string_view text) const {
 #else
 
 Result<Pattern> Pattern::compile(std::string_view) {
-  return Error{Errc::unsupported, "pattern", "gossipod was built without RE2 (Debian: libre2-dev)"};
+  return Error{Errc::unsupported, "pattern",
+               "this build has no regular expressions; rebuild with -DGOSSIPOD_RE2=ON"};
 }
 
 bool Pattern::found_in(std::string_view) const { return false; }

@@ -31,7 +31,7 @@ Result<std::unique_ptr<Loop>> make_fast() {
   return runtime::make_uring_loop();
 #else
   return Error{Errc::unsupported, "body",
-               "io_uring: this I/O backend is not included in this build"};
+               "io_uring: this I/O backend is not included in this build (GOSSIPOD_IO_URING)"};
 #endif
 }
 
@@ -39,7 +39,8 @@ Result<std::unique_ptr<Loop>> make_portable() {
 #if defined(GOSSIPOD_WITH_ASIO)
   return runtime::make_asio_loop();
 #else
-  return Error{Errc::unsupported, "body", "asio: this I/O backend is not included in this build"};
+  return Error{Errc::unsupported, "body",
+               "asio: this I/O backend is not included in this build (GOSSIPOD_ASIO)"};
 #endif
 }
 

@@ -8,9 +8,10 @@ namespace {
 class NoResolver final : public Resolver {
  public:
   NoResolver(Loop& loop, const Question& question, Done done) : telling_{std::move(done)} {
-    telling_.tell_soon(loop, Error{Errc::unsupported, question.host,
-                                   "this library was built without c-ares, so host names cannot be "
-                                   "resolved: use an IP address"});
+    telling_.tell_soon(loop,
+                       Error{Errc::unsupported, question.host,
+                             "this library was built without c-ares, so host names cannot be "
+                             "resolved: use an IP address, or rebuild with -DGOSSIPOD_CARES=ON"});
   }
 
  private:

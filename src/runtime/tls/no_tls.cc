@@ -5,7 +5,8 @@
 namespace gossipod::runtime {
 
 Result<TlsCredentialsRef> load_credentials(const TlsOptions& /*options*/) {
-  return Error{Errc::unsupported, "packet_transport", "this build has no TLS (GOSSIPOD_TLS)"};
+  return Error{Errc::unsupported, "packet_transport",
+               "this build has no TLS; rebuild with -DGOSSIPOD_TLS=ON"};
 }
 
 std::unique_ptr<TlsLink> TlsLink::make(

@@ -48,7 +48,7 @@ def without_io_uring(options):
     done = build(options, "without_io_uring", "-S", ROOT, "-G", "Ninja",
                  "-DCMAKE_BUILD_TYPE=Release", "-DGOSSIPOD_IO_URING=OFF", "-DGOSSIPOD_TESTS=OFF",
                  "-DGOSSIPOD_EXAMPLES=OFF", "-DGOSSIPOD_SIM=OFF", "-DGOSSIPOD_COMMAND=OFF",
-                 "-DGOSSIPOD_TLS=OFF")
+                 "-DGOSSIPOD_TLS=OFF", "-DGOSSIPOD_RE2=OFF", "-DGOSSIPOD_CARES=OFF")
     return done, done.returncode == 0 and done.stdout == "runs on asio\n"
 
 

@@ -1,6 +1,8 @@
-// A library without liburing: it runs, says on what, and why it does not run on what is asked for.
+// A library without liburing, TLS, RE2 and c-ares: it runs, and refuses what it cannot do.
 #include <gossipod/gossipod.h>
+#include <gossipod/serf.h>
 
+#include <chrono>
 #include <cstdio>
 #include <string>
 
@@ -17,23 +19,29 @@ Config config(Body body) {
               .build();
 }
 
+template <class T>
+bool is_refused(const Result<T>& result, const char* option) {
+  if (!result && result.error().code == Errc::unsupported &&
+      result.error().detail.find(option) != std::string::npos)
+    return true;
+  std::printf("without %s: %s\n", option, result ? "works" : result.error().detail.c_str());
+  return false;
+}
+
 }  // namespace
 
 int main() {
-  const auto fast = Gossipod::start(config(Body::io_uring));
-  if (fast || fast.error().code != Errc::unsupported ||
-      fast.error().detail != "io_uring: this I/O backend is not included in this build") {
-    std::printf("asked for io_uring: %s\n", fast ? "runs" : to_string(fast.error()).c_str());
-    return 1;
-  }
   Config secure = config(Body::automatic);
   secure.packet_transport = PacketTransport::tls;
   secure.tls_ca_file = secure.tls_cert_file = secure.tls_key_file = "member.pem";
   secure.tls_server_name = "*";
-  if (const auto tls = Gossipod::start(secure); tls || tls.error().code != Errc::unsupported) {
-    std::printf("asked for TLS: %s\n", tls ? "runs" : to_string(tls.error()).c_str());
+  auto serf = Serf::start(config(Body::automatic), {});
+  if (!serf || !is_refused(Gossipod::start(config(Body::io_uring)), "GOSSIPOD_IO_URING") ||
+      !is_refused(Gossipod::start(secure), "GOSSIPOD_TLS") ||
+      !is_refused(serf->query("load", "", {.tags = {{"role", "db"}}}), "GOSSIPOD_RE2") ||
+      !serf->query("load", "", {.nodes = {"a"}}) ||
+      !is_refused(serf->join("seed.invalid", std::chrono::seconds{1}), "GOSSIPOD_CARES"))
     return 1;
-  }
   const auto any = Gossipod::start(config(Body::automatic));
   if (!any) {
     std::printf("%s\n", to_string(any.error()).c_str());

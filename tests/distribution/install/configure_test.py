@@ -12,12 +12,14 @@ import unittest
 from pathlib import Path
 
 from project_version import ABI, MAJOR, MINOR, VERSION
+from support.code_blocks import code_block
 from support.paths import ROOT
 
 ARGS = argparse.Namespace()
 # Hides all system headers except those named here.
 NO_HEADERS = ("-DCMAKE_IGNORE_PATH=/usr/include", "-DOPENSSL_INCLUDE_DIR=/usr/include",
               "-DZLIB_INCLUDE_DIR=/usr/include")
+EMBEDDED = ("-S", ROOT / "tests/distribution/install/embedded", f"-DGOSSIPOD={ROOT}")
 
 
 def run(*command, env=None):
@@ -35,8 +37,9 @@ class Configure(unittest.TestCase):
         self.empty = self.folder / "empty"
         self.empty.mkdir()
 
-    def configure(self, *options, source=ROOT, env=None):
-        return run(ARGS.cmake, "-S", source, "-B", self.folder / "build", "-G", "Ninja",
+    def configure(self, *options, env=None):
+        source = () if "-S" in options else ("-S", ROOT)
+        return run(ARGS.cmake, *source, "-B", self.folder / "build", "-G", "Ninja",
                    "-DGOSSIPOD_COMMAND=OFF", *options, env=env)
 
     def assert_refused(self, names, *options, env=None):
@@ -61,42 +64,53 @@ class Configure(unittest.TestCase):
     def test_no_asio_is_accepted_if_disabled(self):
         self.assert_configures(*NO_HEADERS, "-DGOSSIPOD_ASIO=OFF")
 
-    def test_no_liburing_and_no_cares(self):
-        output = self.assert_configures(env=self.without_modules())
-        self.assertIn("liburing-dev", output)
-        self.assertIn("libc-ares-dev", output)
+    def test_a_missing_library_is_refused_unless_disabled(self):
+        packages = {"IO_URING": "liburing-dev", "CARES": "libc-ares-dev", "RE2": "libre2-dev"}
+        off = [f"-DGOSSIPOD_{part}=OFF" for part in packages]
+        for how in ([], ["-DGOSSIPOD_PYTHON=ON"], EMBEDDED,
+                    [f"-DGOSSIPOD_{part}=AUTO" for part in packages]):
+            with self.subTest(how):
+                self.assert_refused([*packages.values(), *off], "--fresh", *how,
+                                    env=self.without_modules())
+        self.assert_configures(*off, env=self.without_modules())
 
-    def test_on_requires_the_dependency(self):
-        self.assert_refused(["liburing-dev", "-DGOSSIPOD_IO_URING=OFF"], "-DGOSSIPOD_IO_URING=ON",
-                            env=self.without_modules())
-        self.assert_refused(["libc-ares-dev", "-DGOSSIPOD_CARES=OFF"], "-DGOSSIPOD_IO_URING=OFF",
-                            "-DGOSSIPOD_CARES=ON", env=self.without_modules())
+    def test_a_cached_auto_builds_the_part(self):
+        self.assert_configures("-DGOSSIPOD_RE2=AUTO")
+        self.assertIn("re2", (self.folder / "build" / "gossipod.pc").read_text())
+
+    def test_the_tutorial_lists_every_package_that_the_library_needs(self):
+        _, output = self.configure(*NO_HEADERS, "-DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON",
+                                   "-DCMAKE_DISABLE_FIND_PACKAGE_ZLIB=ON",
+                                   env=self.without_modules())
+        needed = set(re.findall(r"Debian: ([\w-]+)", output))
+        self.assertEqual(needed, {package for package in code_block("library-packages").split()
+                                  if package.endswith("-dev")})
+
+    def test_no_beast(self):
+        absent = ("-DGOSSIPOD_COMMAND=ON", *NO_HEADERS, "-DGOSSIPOD_ASIO_INCLUDE=/usr/include")
+        self.assert_refused(["libboost-dev", "-DGOSSIPOD_OUTLETS=OFF"], *absent)
+        self.assert_configures(*absent, "-DGOSSIPOD_OUTLETS=OFF")
+
+    def test_other_systems_need_no_liburing(self):
+        _, output = self.configure("-DCMAKE_SYSTEM_NAME=FreeBSD", env=self.without_modules())
+        self.assertIn("libre2-dev", output)
+        self.assertNotIn("liburing", output)
 
     def test_neither_asio_nor_liburing(self):
         neither = ("-DGOSSIPOD_ASIO=OFF", "-DGOSSIPOD_IO_URING=OFF")
         self.assert_refused(["libasio-dev", "liburing-dev", "-DGOSSIPOD_OWN_LOOP=ON"], *neither)
         self.assert_configures(*neither, "-DGOSSIPOD_OWN_LOOP=ON")
 
-    def embedded_warnings(self, *options, env=None):
-        output = self.assert_configures("--fresh", f"-DGOSSIPOD={ROOT}", *options, env=env,
-                                        source=ROOT / "tests/distribution/install/embedded")
-        return re.findall(r"CMake Warning at .*? gossipod: ([^,]*)", output)
-
     def test_a_complete_embedded_build_does_not_warn(self):
-        self.assertEqual([], self.embedded_warnings())
+        self.assertNotIn("Warning", self.assert_configures(*EMBEDDED))
 
-    def test_an_embedded_build_warns_if_it_has_only_io_uring(self):
+    def test_an_embedded_build_omits_asio_only_on_request(self):
         for options in (NO_HEADERS, ["-DGOSSIPOD_EXCEPTIONS=OFF"]):
-            self.assertEqual(["io_uring is the only I/O backend"], self.embedded_warnings(*options))
-        self.assertEqual([], self.embedded_warnings("-DGOSSIPOD_ASIO=OFF"))
-
-    def test_an_embedded_build_warns_if_it_has_no_host_names(self):
-        self.assertEqual(["host names cannot be resolved"],
-                         self.embedded_warnings(env=self.without_modules()))
-        self.assertEqual([], self.embedded_warnings("-DGOSSIPOD_CARES=OFF"))
+            self.assert_refused(["-DGOSSIPOD_ASIO=OFF"], "--fresh", *EMBEDDED, *options)
+            self.assert_configures(*EMBEDDED, "-DGOSSIPOD_ASIO=OFF")
 
     def test_invalid_option_value(self):
-        self.assert_refused(["GOSSIPOD_ASIO", "yse", "AUTO, ON or OFF"], "-DGOSSIPOD_ASIO=yse")
+        self.assert_refused(["GOSSIPOD_ASIO", "yse", "must be ON or OFF"], "-DGOSSIPOD_ASIO=yse")
 
     def test_no_googletest(self):
         """Only the tests need it."""

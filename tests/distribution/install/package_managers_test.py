@@ -100,9 +100,9 @@ class Vcpkg(unittest.TestCase):
     def test_dynamic(self):
         self.check("dynamic", "libgossipod.so", "asio", "cares", "io-uring")
 
-    def test_the_defaults_include_asio_and_host_names(self):
+    def test_the_defaults_include_every_part_of_the_library(self):
         port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
-        self.assertLessEqual({"asio", "cares"}, set(port["default-features"]))
+        self.assertEqual(set(port["features"]) - {"tool"}, set(port["default-features"]))
 
     def test_the_version_matches(self):
         port = json.loads((ROOT / "packaging/vcpkg/gossipod/vcpkg.json").read_text("utf-8"))
