@@ -70,6 +70,11 @@ void Queries::merge(const State& state) {
 Result<void> Queries::ask(std::string_view name, std::string_view payload,
                           const QueryOptions& options, OnReply on_reply) {
   if (context_.options.protocol < 4) return Error{Errc::unsupported, {}, "Feature not supported"};
+  // Without RE2, this member could not apply the filter to itself.
+  if (!options.tags.empty()) {
+    if (const auto pattern = Pattern::compile(""); !pattern)
+      return Error{pattern.error().code, "tags", pattern.error().detail};
+  }
   const bool internal = is_internal(name);
   if (!internal && outgoing_.size() >= limits::serf_queries_max) {
     return Error{Errc::busy, {}, "too many running queries; send fewer or lower the timeout"};

@@ -55,7 +55,7 @@ Result<serf::QueryOptions> query_options_of(const gossipod_query_options* given)
   auto tags = capi::tags_of(given->tags, given->tag_count);
   if (!tags) return tags.error();
   for (const auto& [tag, expression] : *tags) {
-    // No member would answer. A build without RE2 leaves this check to the recipients.
+    // No member would answer. A build without RE2 refuses the query itself.
     const auto pattern = serf::Pattern::compile(expression);
     if (!pattern && pattern.error().code == Errc::invalid_config) {
       return Error{Errc::invalid_config, "tags",
