@@ -1,6 +1,7 @@
 """Names, response codes and sizes, checked with dig."""
 
 from dns_fixture import DOMAIN, PORT, SERVICE, DnsCase, dig, output_of
+from support.agents import Agent
 from support.code_blocks import code_block
 from support.waiting import wait_until
 
@@ -19,7 +20,8 @@ class Dig(DnsCase):
 
     def test_the_first_example(self):
         start, ask = code_block("dns-first-query").splitlines()
-        self.agent("web-7", *start.split()[4:])
+        _, _, _, name, _, address, *flags = start.split()
+        self.enterContext(Agent(name, *flags, address=address))
         self.assertEqual(f"0 1 8080 web-7.node.{DOMAIN}.\n", output_of(*ask.split()))
 
     def test_names(self):

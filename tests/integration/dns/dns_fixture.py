@@ -73,6 +73,8 @@ class DnsCase(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gossipod_dns_")))
 
     def agent(self, name, *flags, **options):
+        if "address" in options:  # not loopback, but in this test's own network
+            flags = ("-require-key=false", *flags)
         return self.enterContext(Agent(name, *flags, **options))
 
     def server(self, *flags, name="dns", address="10.0.0.1:7946", **options):

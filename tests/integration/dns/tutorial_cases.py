@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import subprocess
 import time
 
@@ -35,6 +36,9 @@ class Tutorial(HostsCase):
 
     def test_three_hosts_and_a_load_balancer(self):
         hosts = self.hosts(3)
+        self.run_step(hosts[0], code_block("operating-keygen"), "")
+        for host in hosts[1:]:
+            shutil.copy(hosts[0].folder / "gossipod.key", host.folder)
         for host in hosts:
             (host.folder / "web.json").write_text(code_block("tutorial-agent"))
         (hosts[0].folder / "haproxy.cfg").write_text(code_block("tutorial-haproxy"))
@@ -46,13 +50,14 @@ class Tutorial(HostsCase):
             for host in hosts:
                 if where in ("each host", host.name):
                     self.run_step(host, command, output)
+        self.assertIn("Encrypted: true", (hosts[0].folder / "agent.log").read_text())
 
     def run_step(self, host, command, output):
         """Repeats a command until it prints the output shown. Returns a background process."""
         shell = [*host.prefix, "env", f"--chdir={host.folder}",
                  f"PATH={self.folder}:{os.defpath}:/usr/sbin", "no_proxy=*", "sh", "-c"]
         if command.endswith("&"):
-            return self.launch(*shell, f"exec {command[:-1]}")
+            return self.launch(*shell, f"exec env {command[:-1]}")
         runs = []
 
         def succeeds():
