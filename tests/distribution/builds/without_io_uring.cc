@@ -20,8 +20,8 @@ Config config(Body body) {
 }
 
 template <class T>
-bool is_refused(const Result<T>& result, const char* option) {
-  if (!result && result.error().code == Errc::unsupported &&
+bool is_refused(const Result<T>& result, const char* option, Errc code = Errc::unsupported) {
+  if (!result && result.error().code == code &&
       result.error().detail.find(option) != std::string::npos)
     return true;
   std::printf("without %s: %s\n", option, result ? "works" : result.error().detail.c_str());
@@ -40,7 +40,8 @@ int main() {
       !is_refused(Gossipod::start(secure), "GOSSIPOD_TLS") ||
       !is_refused(serf->query("load", "", {.tags = {{"role", "db"}}}), "GOSSIPOD_RE2") ||
       !serf->query("load", "", {.nodes = {"a"}}) ||
-      !is_refused(serf->join("seed.invalid", std::chrono::seconds{1}), "GOSSIPOD_CARES"))
+      !is_refused(serf->join("seed.invalid", std::chrono::seconds{1}), "GOSSIPOD_CARES",
+                  Errc::no_seed_answered))
     return 1;
   const auto any = Gossipod::start(config(Body::automatic));
   if (!any) {

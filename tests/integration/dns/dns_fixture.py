@@ -73,7 +73,7 @@ class DnsCase(unittest.TestCase):
         self.folder = Path(self.enterContext(tempfile.TemporaryDirectory(prefix="gossipod_dns_")))
 
     def agent(self, name, *flags, **options):
-        if "address" in options:  # not loopback, but in this test's own network
+        if "address" in options and "program" not in options:  # ours, beyond loopback
             flags = ("-require-key=false", *flags)
         return self.enterContext(Agent(name, *flags, **options))
 

@@ -17,7 +17,8 @@ class SmallPartitions(HostsCase):
         wait_until(lambda: len(dig(SERVICE).data) == others, "all instances")
         missing = f"missing.service.{DOMAIN}"
         self.assertEqual("NXDOMAIN", dig(missing).status)
-        nft("table ip cut { chain out { type filter hook output priority 0; " + rules + "; }; }")
+        nft("table ip cut { chain in { type filter hook input priority 0; iif lan drop; }; "
+            "chain out { type filter hook output priority 0; " + rules + "; }; }")
 
         def serves_none():
             reply = dig(SERVICE)

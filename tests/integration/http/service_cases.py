@@ -81,7 +81,8 @@ class Services(HttpCase):
         expect("web b 80 passing maintenance")
         others.fail("b")
         expect("web b 80 removed passing")
-        self.assertEqual((listed(a), listed(a, "?all=true")), ([], ["web b 80 failing"]))
+        self.assertEqual(a.call("GET", "/v1/services").outcome(), "503 blind")  # the last host
+        self.assertEqual(listed(a, "?all=true"), ["web b 80 failing"])
         others.join({"b": {TAG: "web:80:p"}})
         expect("web b 80 passing None")
         others.begin_to_leave("b")
