@@ -240,7 +240,8 @@ GOSSIPOD_EXPORT gossipod_status gossipod_start(const gossipod_config* config,
                                                const gossipod_handlers* handlers,
                                                gossipod_node** node, gossipod_error* error);
 // Joins a cluster. Succeeds if at least one seed answered. `each` is NULL or an array that receives
-// one status per seed.
+// one status per seed. A node with a loopback address cannot join other hosts, and gets
+// GOSSIPOD_INVALID_CONFIG: set "bind".
 GOSSIPOD_EXPORT gossipod_status gossipod_join(gossipod_node* node, const char* const* seeds,
                                               size_t count, int64_t longest, gossipod_status* each,
                                               gossipod_error* error);

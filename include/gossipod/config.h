@@ -141,7 +141,8 @@ struct Config {
   bool relay_broadcasts = true;  // forward and repair the broadcasts of other members
   // Bytes per second for this node's broadcasts, events and queries, summed over all receivers.
   std::uint32_t broadcast_bandwidth = 16 << 20;
-  Duration dead_reclaim_time{0};  // after which a dead name may move to another address; 0: never
+  // Time after which a dead member's name may be reused at another address; 0 means never.
+  Duration dead_reclaim_time = std::chrono::milliseconds{1};
 
   // Everything is compared with one random member per interval, stretched above 32 members by
   // ceil(log2(members) - 5) + 1. 0: only when joining, and with a suspect that answered last_calls.

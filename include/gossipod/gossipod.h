@@ -77,7 +77,8 @@ class GOSSIPOD_EXPORT Gossipod {
   // member. Each error but `left` leaves us running, and again is fine. invalid_address: no seed
   // makes sense. no_seed_answered: still alone; the detail has each seed's reason. name_taken: a
   // member has our name at another address, which the detail names. left: we have said goodbye.
-  // cancelled, stopped: before any seed had answered.
+  // cancelled, stopped: before any seed had answered. invalid_config: this node has a loopback
+  // address, and a seed or one of its members is on another host; set Config::bind.
   Result<JoinReport> join(std::string_view seed, Duration longest);
   Result<JoinReport> join(std::initializer_list<std::string_view> seeds, Duration longest);
   Result<JoinReport> join(std::span<const std::string> seeds, Duration longest);
@@ -88,7 +89,7 @@ class GOSSIPOD_EXPORT Gossipod {
   // All that join was given is looked up and tried again as long as the node runs, where no member
   // lives: rarely when all is well. Here are other seeds instead, from a list that has changed or a
   // cloud's inventory; does not wait for them. invalid_address: the first one that makes no sense;
-  // the others count all the same.
+  // the others count all the same. invalid_config: the same, for an address that join refuses.
   Result<void> set_seeds(std::span<const std::string> seeds);
 
   // Leaves gracefully. Succeeds once a member has acknowledged that and all live members have this

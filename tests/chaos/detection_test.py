@@ -41,7 +41,7 @@ class Scenario:
         self.network = Network(MEMBERS, place)
         self.stack = stack
         self.begun = threading.Event()  # lets the next case start
-        self.cluster = Cluster(self.network, "ours", options, stack, **SETTINGS.get(case, {}))
+        self.cluster = Cluster(self.network, "ours", options, stack)
         self.settle()
         self.victim = self.cluster.nodes[VICTIM]
         self.others = [number for number in range(MEMBERS) if number != VICTIM]
@@ -333,7 +333,6 @@ TIME_CRITICAL = (killed, restarted_0_1, restarted_0_3)  # the other cases wait w
 CASES = (*TIME_CRITICAL, unplugged, silenced, some_rejected, most_rejected, all_rejected,
          answers_rejected, datagrams_rejected, streams_rejected, stopped_2, stopped_8, stopped_16,
          restarted_1, restarted_5, port_taken, moved, left, loaded)
-SETTINGS = {moved: {"dead_reclaim_time": "100ms"}}  # otherwise the name is reusable after 30 s
 
 
 # --- Running the cases

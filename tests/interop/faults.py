@@ -201,10 +201,11 @@ class Restart(Faults):
 
     def test_after_its_death_on_another_port_where_they_may_not(self):
         # Refused as a conflict until the dead one is forgotten; then the newcomer may try again.
-        stays, back = self.pair(gossip_to_the_dead="4s")
+        stays, back = self.pair(gossip_to_the_dead="4s", dead_reclaim_time="0s")
         back.kill()
         stays.wait_kind("dead", node="back")
-        again, since = self.again(stays, "127.0.0.1:0", gossip_to_the_dead="4s")
+        again, since = self.again(stays, "127.0.0.1:0", gossip_to_the_dead="4s",
+                                  dead_reclaim_time="0s")
         stays.wait_kind("conflict", since=since, node="back", other=again.addr)
         def let_in():
             again.join(stays)

@@ -48,6 +48,9 @@ struct NodeContext {
   // Only for the library's own use: asks the link to send that member's packets over a new
   // connection. Empty if the link has no packet connections.
   std::function<void(const Endpoint&)> use_connection{};
+  // Only for the library's own use: returns an error if a member at that address could not reach
+  // this node, which then does not join it. Empty if any address may be joined.
+  std::function<std::optional<Error>(const Endpoint&)> check_peer{};
 };
 
 // Chosen by the caller to match a result to its request. 0 means no request.

@@ -164,6 +164,10 @@ void Joiner::on_attempt(const Result<JoinReport>& report) {
       schedule_attempt();
     return;
   }
+  if (!report && report.error().code == Errc::invalid_config) {  // no retry can succeed
+    log_.error("agent: cannot join, exiting: " + to_string(report.error()));
+    return retries_.on_give_up();
+  }
   if (!self_answered_ && ++attempts_ == settings_.retry_max_attempts) {
     log_.error("agent: maximum retry join attempts made, exiting");
     return retries_.on_give_up();

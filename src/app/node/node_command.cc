@@ -6,7 +6,9 @@
 
 #include <algorithm>
 #include <array>
+#include <atomic>
 #include <cerrno>
+#include <chrono>
 #include <memory>
 #include <optional>
 #include <system_error>
@@ -98,6 +100,11 @@ int run_node(NodeOptions& options, Output& output, Parts brought) {
   raise_descriptor_limit();
   const std::unique_ptr<Presenter> presenter = make_presenter(options.json);
   const Bell end;
+  std::atomic<bool> misconfigured = false;
+  const auto give_up = [&] {
+    misconfigured = true;
+    end.ring();
+  };
 
   Parts parts = std::move(brought);  // ends before what its handler and observer borrow
   parts.handler = std::make_shared<EventPrinter>(*presenter, output, end);
@@ -131,15 +138,16 @@ int run_node(NodeOptions& options, Output& output, Parts brought) {
     console.print_ready();
     readiness = report_readiness(node, options.wait_for, *presenter, output);
     if (std::ranges::any_of(options.seeds, &SeedLists::is_list)) {
-      seeds.emplace(options.seeds, join_from_feed(node, *presenter, output), &node);
+      seeds.emplace(options.seeds, join_from_feed(node, *presenter, output, give_up), &node);
+      seeds->await_first_read(std::chrono::seconds{1});  // as console.join() waits
     } else if (!options.seeds.empty()) {
-      console.join(options.seeds);
+      console.join(options.seeds, give_up);
     }
     if (obey_input(console, end) == End::asked && node.is_running()) console.leave();
   }
   if (leaving.joinable()) leaving.join();
   node.stop();
-  return output.exit_code();
+  return misconfigured ? 1 : output.exit_code();
 }
 
 }  // namespace gossipod::app

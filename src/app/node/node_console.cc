@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <utility>
 
+#include "app/node/node_start.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
 #include "base/key_text.h"
@@ -19,10 +20,12 @@ constexpr Duration leave_patience = std::chrono::seconds{5};
 
 void NodeConsole::print_ready() { output_.write(presenter_.ready(node_.local_member())); }
 
-void NodeConsole::join(std::vector<std::string> seeds) {
-  auto work = [&node = node_, &presenter = presenter_, &output = output_,
-               seeds = std::move(seeds)] {
-    output.write(presenter.joined(node.join(seeds, patience)));
+void NodeConsole::join(std::vector<std::string> seeds, std::function<void()> on_misconfigured) {
+  auto work = [&node = node_, &presenter = presenter_, &output = output_, seeds = std::move(seeds),
+               on_misconfigured = std::move(on_misconfigured)] {
+    const auto report = node.join(seeds, patience);
+    output.write(presenter.joined(report));
+    if (on_misconfigured && is_misconfigured(report)) on_misconfigured();
   };
   if (jobs_ != nullptr) {
     jobs_->run(std::move(work));

@@ -6,6 +6,7 @@
 
 #include <gossipod/gossipod.h>
 
+#include <functional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -28,7 +29,8 @@ class NodeConsole {
   bool obey(std::string_view line);
 
   void print_ready();
-  void join(std::vector<std::string> seeds);
+  // For `on_misconfigured`, which may be empty, see join_from_feed.
+  void join(std::vector<std::string> seeds, std::function<void()> on_misconfigured = {});
   void leave();
   void fail(std::string_view command, std::string_view why);
 

@@ -2,6 +2,8 @@
 
 #include <sys/resource.h>
 
+#include <utility>
+
 #include "app/net/local_socket.h"
 #include "app/net/start_retry.h"
 #include "base/secret.h"
@@ -14,17 +16,28 @@ Result<Gossipod> start_node(Config& config, const Parts& parts) {
   return node;
 }
 
-SeedFeed::Listener join_from_feed(Gossipod& node, const Presenter& presenter, Output& output) {
+bool is_misconfigured(const Result<JoinReport>& report) {
+  return !report && report.error().code == Errc::invalid_config;
+}
+
+SeedFeed::Listener join_from_feed(Gossipod& node, const Presenter& presenter, Output& output,
+                                  std::function<void()> on_misconfigured) {
   const auto on_error = [&](const std::string& why) {
     output.write(presenter.failed("join", why));
   };
-  const auto on_read = [&, on_error, joined = false](const auto& seeds, bool changed) mutable {
+  const auto on_read = [&, on_error, on_misconfigured = std::move(on_misconfigured),
+                        joined = false](const auto& seeds, bool changed) mutable {
     if (!joined && !seeds.empty()) {
-      output.write(presenter.joined(node.join(seeds, std::chrono::seconds{10})));
+      const auto report = node.join(seeds, std::chrono::seconds{10});
+      output.write(presenter.joined(report));
+      if (is_misconfigured(report)) on_misconfigured();
       joined = true;
     } else if (joined && changed) {
       const auto set = node.set_seeds(seeds);
-      if (!set && set.error().code == Errc::invalid_address) on_error(to_string(set.error()));
+      if (set) return;
+      const Errc code = set.error().code;
+      if (code == Errc::invalid_address || code == Errc::invalid_config)
+        on_error(to_string(set.error()));
     }
   };
   return {on_error, on_read};

@@ -3,6 +3,7 @@
 
 #include <gossipod/gossipod.h>
 
+#include <functional>
 #include <thread>
 
 #include "app/node/presenter.h"
@@ -15,11 +16,16 @@ namespace gossipod::app {
 // them.
 [[nodiscard]] Result<Gossipod> start_node(Config& config, const Parts& parts);
 
+// True if the join failed because of this node's own options, so that no retry can succeed.
+[[nodiscard]] bool is_misconfigured(const Result<JoinReport>& report);
+
 // The results of the next two borrow the arguments. Stop the node before destroying them.
 
-// Joins through a feed's first seeds, and updates the node's seeds when a list changes.
+// Joins through a feed's first seeds, and updates the node's seeds when a list changes. Calls
+// `on_misconfigured` after it has printed such a failure of the join.
 [[nodiscard]] SeedFeed::Listener join_from_feed(Gossipod& node, const Presenter& presenter,
-                                                Output& output);
+                                                Output& output,
+                                                std::function<void()> on_misconfigured);
 
 // Waits until the cluster has that many members, then reports it in the output and to the service
 // manager (sd_notify(3), Type=notify). With 0, it only notifies the service manager, immediately.

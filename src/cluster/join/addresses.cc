@@ -3,11 +3,15 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <string>
+
+#include "runtime/sockets/routes.h"
+#include "swim/common/own_identity.h"
 
 namespace gossipod::cluster {
 
-void Addresses::open(const Config& config, bool retries_seeds) {
-  retries_seeds_ = retries_seeds;
+void Addresses::open(const Config& config, Retries retries) {
+  retries_ = retries;
   lookups_.begin(engine_.shared().loop(), config);
   if (!address_) return;
   const auto chosen = [this](const OwnAddress::Choice& choice) {
@@ -26,37 +30,51 @@ void Addresses::close() {
 
 // --- Seeds
 
-// Returns true if it added a host name.
-bool Addresses::keep(const Seed& seed) {
+// Returns false if the seed is invalid or known, or there is no room.
+bool Addresses::keep(const Seed& seed, bool until_reached) {
   if (!seed.place || sources_.size() >= limits::seed_names_max) return false;
   const auto same = [&](const auto& source) { return source->place == *seed.place; };
   if (std::ranges::any_of(sources_, same)) return false;
   sources_.push_back(std::make_shared<Source>());
   sources_.back()->place = *seed.place;
-  const bool is_name = !seed.place->host.empty();
-  if (!is_name) sources_.back()->found = {seed.place->endpoint};
-  return is_name;
+  sources_.back()->until_reached = until_reached;
+  if (seed.place->host.empty()) sources_.back()->found = {seed.place->endpoint};
+  return true;
 }
 
 void Addresses::add_seed(const Seed& seed) {
-  // The join resolves the name itself; the state machine only needs to learn that a name exists.
-  if (retries_seeds_ && keep(seed)) publish();
+  const bool until_reached = retries_ == Retries::until_reached;
+  if (retries_ != Retries::none && keep(seed, until_reached)) {
+    // The join resolves a name itself; the state machine only needs to learn that one exists. A
+    // plain node keeps the addresses that it joins without being told.
+    if (until_reached || !seed.place->host.empty()) publish();
+  }
   if (address_ && seed.place && seed.place->host.empty()) address_->on_seed(seed.place->endpoint);
 }
 
 void Addresses::set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds) {
   if (!engine_.is_open()) return pending->complete(node_stopped());
   const auto before = std::exchange(sources_, {});
-  for (const Seed& seed : seeds) keep(seed);
+  for (const Seed& seed : seeds) keep(seed, /*until_reached=*/false);
   for (auto& source : sources_) {
     const auto same = [&](const auto& known) { return known->place == source->place; };
     const auto known = std::ranges::find_if(before, same);
     if (known != before.end()) source = *known;
+    source->until_reached = false;
   }
   publish();
   resolve_seeds();
-  const auto wrong = std::ranges::find_if(seeds, [](const Seed& seed) { return !seed.place; });
-  pending->complete(wrong == seeds.end() ? Result<void>{} : wrong->place.error());
+  pending->complete(check(seeds));
+}
+
+// Returns the first error that is known without a lookup.
+Result<void> Addresses::check(const std::vector<Seed>& seeds) const {
+  for (const Seed& seed : seeds) {
+    if (!seed.place) return seed.place.error();
+    if (!check_peer_ || !seed.place->host.empty()) continue;
+    if (const auto refusal = check_peer_(seed.place->endpoint)) return *refusal;
+  }
+  return {};
 }
 
 void Addresses::resolve_seeds() {
@@ -91,13 +109,16 @@ void Addresses::start_lookups() {
 
 void Addresses::publish() {
   if (!engine_.is_open()) return;
-  std::vector<Endpoint> all;
+  std::vector<Endpoint> all, always, until_reached;
   for (const auto& source : sources_) {
-    all.insert(all.end(), source->found.begin(), source->found.end());
+    for (const Endpoint& endpoint : source->found) {
+      if (engine_.is_own(endpoint)) continue;
+      all.push_back(endpoint);
+      (source->until_reached ? until_reached : always).push_back(endpoint);
+    }
   }
-  std::erase_if(all, [this](const Endpoint& endpoint) { return engine_.is_own(endpoint); });
   if (address_) address_->on_seeds(all);
-  engine_.machine().on_seeds(engine_.now(), all);
+  engine_.machine().on_seeds(engine_.now(), always, until_reached);
   engine_.touch();
 }
 
@@ -124,6 +145,22 @@ std::optional<Endpoint> Addresses::choose_own(const Config& config) {
     return std::nullopt;
   address_ = std::make_unique<OwnAddress>();
   return address_->choose(config, engine_.link().local()).endpoint;
+}
+
+// Custom and virtual links have no hosts, and a chosen address follows the route to the seeds.
+Addresses::PeerCheck Addresses::make_peer_check(const Config& config) {
+  const Endpoint own = swim::advertised(config, engine_.link().local());
+  if (!engine_.has_sockets() || address_ || !own.is_loopback()) return {};
+  const std::string option = config.advertise ? "advertise" : "bind";
+  check_peer_ = [own, option](const Endpoint& peer) -> std::optional<Error> {
+    if (runtime::is_local_address(peer)) return std::nullopt;
+    return Error{Errc::invalid_config, option,
+                 to_string(peer) + " is on another host, which cannot reach this node's loopback " +
+                     "address " + ip_to_string(own) + "; set bind" +
+                     (option == "bind" ? "" : " and advertise") +
+                     " to an address that other hosts can reach"};
+  };
+  return check_peer_;
 }
 
 void Addresses::after_iteration(TimePoint now) {

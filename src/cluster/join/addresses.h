@@ -9,8 +9,10 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 #include <memory>
+#include <optional>
 #include <vector>
 
 #include "cluster/engine.h"
@@ -21,11 +23,18 @@ namespace gossipod::cluster {
 
 class Addresses {
  public:
+  // How long the seeds of join() are retried. Those of set_seeds() always are.
+  enum class Retries : std::uint8_t { none, until_reached, always };
+  using PeerCheck = std::function<std::optional<Error>(const Endpoint&)>;
+
   explicit Addresses(Engine& engine) : engine_{engine} {}
 
   // Call before open(). Returns nullopt if the configuration or the link determines the address.
   [[nodiscard]] std::optional<Endpoint> choose_own(const Config& config);
-  void open(const Config& config, bool retries_seeds);
+  // Call after choose_own(). For swim::NodeContext::check_peer: if the node is fixed to a loopback
+  // address, the result refuses other hosts. Otherwise it is empty.
+  [[nodiscard]] PeerCheck make_peer_check(const Config& config);
+  void open(const Config& config, Retries retries);
   void close();
   void after_iteration(TimePoint now);
 
@@ -35,7 +44,7 @@ class Addresses {
   void resolve_seeds();
   // For a join that has ended before it contacted all of its seeds.
   void retry_seeds() {
-    if (retries_seeds_) publish();
+    if (retries_ != Retries::none) publish();
   }
   void clear_seeds() { sources_.clear(); }
   // As in Lookups.
@@ -48,8 +57,10 @@ class Addresses {
     Place place;
     std::vector<Endpoint> found;
     bool resolving = false;
+    bool until_reached = false;
   };
-  bool keep(const Seed& seed);
+  bool keep(const Seed& seed, bool until_reached);
+  [[nodiscard]] Result<void> check(const std::vector<Seed>& seeds) const;
   void start_lookups();
   void publish();
   void log_choice(const OwnAddress::Choice& choice);
@@ -58,7 +69,8 @@ class Addresses {
   Engine& engine_;
   Lookups lookups_;
   std::unique_ptr<OwnAddress> address_;  // null if there is nothing to choose
-  bool retries_seeds_ = true;
+  PeerCheck check_peer_;
+  Retries retries_ = Retries::always;
   std::vector<std::shared_ptr<Source>> sources_;  // a lookup may outlive its source
   std::vector<std::weak_ptr<Source>> waiting_;
   std::size_t running_ = 0;

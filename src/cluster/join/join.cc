@@ -57,7 +57,7 @@ void Join::Row::settle(std::optional<Error> what, bool is_self) {
   (is_self ? has_self : has_others) = true;
   if (!what) {
     error.reset();
-  } else if (!error || what->code == Errc::name_taken) {
+  } else if (!error || what->code == Errc::name_taken || what->code == Errc::invalid_config) {
     error = std::move(what);
   } else {
     error->detail += "; " + reason(seed, *what);  // another address of the same host
@@ -72,6 +72,7 @@ void Join::Row::give_up(Errc code, std::string text) {
     error = delayed;
     return;
   }
+  if (error && error->code == Errc::invalid_config && code == Errc::timed_out) return;
   for (const auto& why : {error, delayed}) {
     if (why) text += "; " + reason(seed, *why);
   }
@@ -204,7 +205,8 @@ Result<JoinReport> Join::outcome() const {
     if (!only_self || row.has_others) report.seeds.push_back({row.seed.address, error});
   }
   if (std::ranges::any_of(rows_, [](const Row& row) { return !row.error; })) return report;
-  for (const Errc ended : {Errc::stopped, Errc::cancelled, Errc::left, Errc::name_taken}) {
+  for (const Errc ended :
+       {Errc::stopped, Errc::cancelled, Errc::left, Errc::invalid_config, Errc::name_taken}) {
     for (const Row& row : rows_) {
       if (row.error->code == ended) return *row.error;
     }

@@ -49,6 +49,7 @@ struct Context {
         keeps_streams{given.keeps_streams},
         stream_ends{given.stream_ends},
         use_connection{given.use_connection},
+        check_peer{given.check_peer},
         answers_find_us{given.sends_from_local &&
                         advertised(configuration, given.local) == given.local} {}
 
@@ -148,8 +149,9 @@ struct Context {
   MemberIndex self;
   const std::uint16_t bind_port;  // what a claim without a port means
   const bool keeps_streams;       // the link does
-  const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;  // may be empty
-  const std::function<void(const Endpoint&)> use_connection;             // may be empty
+  const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;   // may be empty
+  const std::function<void(const Endpoint&)> use_connection;              // may be empty
+  const std::function<std::optional<Error>(const Endpoint&)> check_peer;  // may be empty
   bool answers_find_us;                       // what is sent back to where our datagrams come from
   std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state
   TimePoint started;

@@ -12,6 +12,9 @@ void PushPull::on_deadline(TimePoint now) {
 
 void PushPull::join(TimePoint now, const Peer& to, OperationId operation) {
   PushPullRequest request{.to = to.endpoint, .operation = operation, .join = true, .since = now};
+  if (const auto refusal = context_.check_peer ? context_.check_peer(to.endpoint) : std::nullopt) {
+    return end(now, {.to = to.endpoint}, request, refusal);
+  }
   if (!to.name.empty() && to.name.size() <= limits::name_bytes_max) {
     request.peer = context_.pool->intern({.name = to.name});
   }
@@ -52,8 +55,19 @@ void PushPull::on_reply(TimePoint now, const Exchange& exchange, const wire::Str
     }
     return end(now, exchange, request, doubt->why, doubt->reached_self);
   }
-  end(now, exchange, request, std::nullopt);
+  // The members stay merged, because the seed has admitted this node and must hear its leave.
+  end(now, exchange, request, request.join ? check_members() : std::nullopt);
   if (auto repeat = repeat_of(now, request, *remote)) dial(now, *std::move(repeat));
+}
+
+std::optional<Error> PushPull::check_members() const {
+  if (!context_.check_peer) return std::nullopt;
+  for (const MemberIndex member : table_.order()) {
+    const Row& row = table_[member];
+    if (is_gone(row.state)) continue;
+    if (auto error = context_.check_peer(row.identity->endpoint())) return error;
+  }
+  return std::nullopt;
 }
 
 void PushPull::on_closed(TimePoint now, const Exchange& exchange, const Error* why) {

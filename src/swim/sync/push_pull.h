@@ -40,6 +40,8 @@ class PushPull final : private PushPullParts, private StreamOwner {
   void open(TimePoint now, PushPullRequest request);
   void end(TimePoint now, const Exchange& exchange, const PushPullRequest& request,
            const std::optional<Error>& why, bool reached_self = false);
+  // Returns an error if a live member cannot reach this node: see NodeContext::check_peer.
+  [[nodiscard]] std::optional<Error> check_members() const;
   // Returns a second push-pull if the peer that has responded is still listed as left. It refutes
   // that only after its response, and does not gossip to this node if it has removed it too.
   [[nodiscard]] std::optional<PushPullRequest> repeat_of(TimePoint now,

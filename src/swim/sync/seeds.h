@@ -25,15 +25,18 @@ namespace gossipod::swim {
 
 class Seeds : private NodeView {
  public:
-  // `skips_left`: a seed whose member has left is not retried until a member joins there again.
-  Seeds(Context& context, const MemberTable& table, bool skips_left)
-      : NodeView{context, table}, skips_left_{skips_left} {}
+  // `serf_rules`: only the seeds of on_named are retried, and one whose member has left is not
+  // retried until a member joins there again.
+  Seeds(Context& context, const MemberTable& table, bool serf_rules)
+      : NodeView{context, table}, serf_rules_{serf_rules} {}
 
   // A join through this seed has started or ended.
   void on_join(TimePoint now, const Endpoint& seed);
   void on_end(TimePoint now, const Endpoint& seed, bool answered);
-  // `all` is the sources' current list.
-  void on_named(TimePoint now, std::span<const Endpoint> all);
+  // The sources' current lists. A seed of `until_reached` is no longer retried once it has
+  // responded or had a live member, unless `all` has it too.
+  void on_named(TimePoint now, std::span<const Endpoint> all,
+                std::span<const Endpoint> until_reached);
   // Call after every input with the number of lost members.
   void watch(TimePoint now, std::size_t lost);
 
@@ -50,6 +53,8 @@ class Seeds : private NodeView {
     bool named = true;    // false if the sources stopped listing it
     bool due = false;
     bool left = false;
+    bool until_reached = false;
+    bool reached = false;  // since the last join through it
   };
   [[nodiscard]] bool alone() const;
   [[nodiscard]] bool is_fast(TimePoint now) const { return alone() || now < fast_until_; }
@@ -61,7 +66,7 @@ class Seeds : private NodeView {
   void begin_round(TimePoint now);
   void ask_sources(TimePoint now);
 
-  const bool skips_left_;
+  const bool serf_rules_;
   std::vector<Seed> seeds_;
   std::size_t next_seed_ = 0;  // round-robin position
   RetryTimer timer_;

@@ -40,7 +40,7 @@ TEST(Config, DefaultsAreMemberlists) {
     EXPECT_EQ(config.protocol_version, 2);
     EXPECT_EQ(config.packet_bytes, 1400u);
     EXPECT_EQ(config.suspicious_timeout, std::nullopt);
-    EXPECT_EQ(config.dead_reclaim_time, 0s);
+    EXPECT_EQ(config.dead_reclaim_time, 1ms);
     EXPECT_TRUE(config.compression && config.verify_incoming && config.verify_outgoing);
   }
   const Config config = built([](auto&) {});

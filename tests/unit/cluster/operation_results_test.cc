@@ -202,6 +202,69 @@ TEST_F(OperationResults, ACrashedMemberRejoinsAtANewAddressAfterTheReclaimTime) 
   EXPECT_LT(now() - died, 3s);
 }
 
+TEST_F(OperationResults, ACrashedMemberRejoinsAtANewAddressByDefault) {
+  Gossipod a = start("a", 1);
+  Gossipod b = start("b", 2);
+  Gossipod x = start("x", 3);
+  for (Gossipod* node : {&b, &x}) ASSERT_TRUE(node->join({"10.0.0.1"}, 5s));
+  village.loop->run_for(10s);
+  village.loop->kill(x.local_endpoint());
+  const TimePoint killed = now();
+  Gossipod back = start("x", 4);
+  const auto joined = back.join({"10.0.0.1"}, 10s);
+  ASSERT_TRUE(joined) << to_string(joined.error());
+  for (Gossipod* node : {&a, &b}) {
+    EXPECT_TRUE(node->wait_until(sees("x", MemberState::alive), 10s));
+    EXPECT_EQ(node->members().find("x")->endpoint(), back.local_endpoint());
+  }
+  EXPECT_LT(now() - killed, 4s);
+}
+
+TEST_F(OperationResults, AMemberThatSomePeersCannotReachKeepsItsName) {
+  Gossipod a = start("a", 1);
+  Gossipod b = start("b", 2);
+  Gossipod x = start("x", 3);
+  for (Gossipod* node : {&b, &x}) ASSERT_TRUE(node->join({"10.0.0.1"}, 5s));
+  village.loop->run_for(10s);
+  village.loop->cut_both_ways(b.local_endpoint(), x.local_endpoint());
+  village.loop->run_for(1min);
+  Gossipod namesake = start("x", 4);
+  EXPECT_EQ(namesake.join({"10.0.0.2"}, 10s).error().code, Errc::name_taken);
+  village.loop->run_for(2min);
+  for (Gossipod* node : {&a, &b}) {
+    EXPECT_EQ(node->members().find("x")->endpoint(), x.local_endpoint());
+  }
+}
+
+TEST_F(OperationResults, APartitionedMemberKeepsItsNameUnlessItWasReplaced) {
+  Gossipod a = start("a", 1);
+  Gossipod x = start("x", 2);
+  Gossipod y = start("y", 3);
+  for (Gossipod* node : {&x, &y}) ASSERT_TRUE(node->join({"10.0.0.1"}, 5s));
+  village.loop->run_for(10s);
+  for (Gossipod* node : {&x, &y}) village.loop->set_group(node->local_endpoint(), 1);
+  for (const char* name : {"x", "y"})
+    ASSERT_TRUE(a.wait_until(sees(name, MemberState::dead), 1min));
+  Gossipod replacement = start("y", 4);
+  ASSERT_TRUE(replacement.join({"10.0.0.1"}, 5s));
+  village.loop->heal_all();
+  village.loop->run_for(2min);
+  const Members members = a.members();
+  EXPECT_TRUE(sees("x", MemberState::alive)(members) && sees("y", MemberState::alive)(members));
+  EXPECT_EQ(members.find("x")->endpoint(), x.local_endpoint());
+  EXPECT_EQ(members.find("y")->endpoint(), replacement.local_endpoint());
+}
+
+// A virtual network has no hosts, so its loopback addresses are like any other.
+TEST_F(OperationResults, AVirtualNodeJoinsFromALoopbackAddress) {
+  const Gossipod a = start("a", 1);
+  Parts parts;
+  parts.loop = village.loop;
+  auto b = Gossipod::start(*ConfigBuilder{}.with_name("b").build(), parts);
+  ASSERT_TRUE(b);
+  EXPECT_TRUE(b->join({"10.0.0.1"}, 5s));
+}
+
 // blue-2 crashes, and its address goes to a member of green.
 TEST_F(OperationResults, DoesNotMergeWithAClusterThatReusesAnAddress) {
   Gossipod blue = start("blue-1", 1);
