@@ -254,6 +254,10 @@ void Machine::merge(Bytes remote, bool we_join) {
   std::optional<Skip> skip;  // empty if the application did not request this join
   if (we_join) {
     skip = std::exchange(retry_skip_, std::nullopt);
+    // A late retry may reach members that this node has met meanwhile, whose events are not old.
+    const auto is_self = [&](const auto& entry) { return entry.first == context_.config.name; };
+    if (skip && context_.merged && std::ranges::any_of(items(state->status_times), is_self))
+      skip = Skip::nothing;
     for (Joining& one : joins_) {
       if (!one.running()) continue;
       skip = one.skip;
@@ -285,7 +289,7 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
   if (replay) events_.allow_replay();
   if (skip == Skip::everything) events_.on_join_call();
   joins_.push_back({skip, std::move(running)});
-  if (context_.config.join_retry > Duration{0}) retry_skip_ = skip;
+  if (context_.options.retry_seeds || context_.config.join_retry > Duration{0}) retry_skip_ = skip;
   return {};
 }
 

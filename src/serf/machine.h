@@ -144,8 +144,7 @@ class Machine final : private swim::Delegate {
   std::vector<std::pair<std::string, bool>> remote_states_;  // state, and its join flag
   std::vector<Joining> joins_;
   std::vector<swim::Event> before_join_;  // multicast events that overtook the first join reply
-  std::optional<UserEvents::Skip>
-      retry_skip_;  // Config::join_retry continues after a join call ends
+  std::optional<UserEvents::Skip> retry_skip_;  // retries continue after a join call ends
   std::vector<Done> wait_for_leave_;
   bool passes_other_messages_ = false;
   bool in_leave_gap_ = false;  // between the leave intent and the SWIM leave

@@ -81,6 +81,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   void release_handler() override {
     if (runner_ != nullptr) runner_->release();
   }
+  [[nodiscard]] bool retries_seeds() const override { return options_.retry_seeds; }
   Result<void> begin_join(bool replay, std::function<bool()> running) override;
   void leave(const PendingPointer<void>& pending, bool for_restart) override;
   void remove(const PendingPointer<void>& pending, const std::string& member) override;
