@@ -2,6 +2,7 @@
 
 #include <unistd.h>
 
+#include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
@@ -58,8 +59,13 @@ class Membership {
     Gossipod& node = member.node();
     output.write(presenter.ready(node.local_member()));
     if (given.wait_for > 0) readiness_ = report_readiness(node, given.wait_for, presenter, output);
-    if (!given.seeds.empty())
-      seeds_.emplace(given.seeds, join_from_feed(node, presenter, output), &node);
+    if (!given.seeds.empty()) {
+      const auto give_up = [this] {
+        misconfigured_ = true;
+        kill(getpid(), SIGTERM);  // the SignalRelay stops the service
+      };
+      seeds_.emplace(given.seeds, join_from_feed(node, presenter, output, give_up), &node);
+    }
     if (const auto& check = options.check) {
       health_.emplace(checks_, *check, member.watch_options(*check),
                       std::bind_front(&Membership::on_check, this));
@@ -80,6 +86,8 @@ class Membership {
     context_.output.write(context_.presenter.left(
         graceful ? member_.leave() : member_.node().fail(by, failure_timeout)));
   }
+  // True if the service was stopped because this member can never join.
+  [[nodiscard]] bool misconfigured() const { return misconfigured_; }
 
  private:
   void on_check(ServiceHealth health, const CheckResult& result) {
@@ -90,6 +98,7 @@ class Membership {
 
   RunMember& member_;
   const RunContext context_;
+  std::atomic<bool> misconfigured_ = false;
   std::jthread readiness_;
   std::optional<SeedFeed> seeds_;
   CheckLoop checks_;
@@ -133,7 +142,7 @@ Process::Exit supervise(RunOptions& options) {
   member.withdraw(exit_code == 0 ? ServiceHealth::maintenance : ServiceHealth::failing);
   unit.on_exited();
   membership.end(exit_code == 0 || relay.explains(exit_code));
-  return exit;
+  return membership.misconfigured() ? Process::Exit{.number = 1} : exit;
 }
 
 }  // namespace

@@ -131,9 +131,7 @@ void RunArguments::apply_fleet_defaults(Config& config) const {
   if (!node_.has("name")) {
     config.name += "-" + std::to_string(config.bind.port != 0 ? config.bind.port : getpid());
   }
-  // As in the agent, a crashed member may return at another address.
-  if (!node_.has("dead_reclaim_time")) config.dead_reclaim_time = std::chrono::milliseconds{1};
-  // The Serf layer retries its seeds only on request.
+  // Also rejoin a seed that has left, because it may be the host's agent during a restart.
   if (!node_.has("join_retry")) config.join_retry = std::chrono::seconds{5};
 }
 

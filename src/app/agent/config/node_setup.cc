@@ -60,9 +60,6 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
       .with_compression(settings.enable_compression)
       .with_reconnect_interval(settings.reconnect_interval)
       .with_reconnect_timeout(settings.reconnect_timeout);
-  // A host that crashed may return at another address as soon as it has been declared dead.
-  if (!settings.library.contains("dead_reclaim_time"))
-    builder.with_dead_reclaim_time(std::chrono::milliseconds{1});
   if (*advertised) builder.with_advertise(to_string(**advertised));
   for (const auto& key : keys->keys) builder.with_key(Bytes{key});
   options.keyring_writer = keys->writer;
@@ -109,6 +106,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   // Templates turn the snapshot off with /dev/null.
   if (settings.snapshot_path != "/dev/null") options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
+  options.retry_seeds = false;  // the Joiner retries as configured, and `join` tries once
   return NodeSetup{*config, std::move(options), std::move(warnings), !credentials.empty()};
 }
 
