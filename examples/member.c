@@ -2,6 +2,7 @@
 #include <gossipod/c.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 static int say(const gossipod_error* error) {
   fprintf(stderr, "%s: %s\n", error->field, error->detail);
@@ -18,6 +19,8 @@ int main(int count, char** arguments) {
   gossipod_config* config = gossipod_config_new();
   gossipod_status bad = gossipod_config_set(config, "name", arguments[1], GOSSIPOD_TEXT, &error);
   if (!bad) bad = gossipod_config_set(config, "bind", arguments[2], GOSSIPOD_TEXT, &error);
+  const char* key = getenv("GOSSIPOD_KEY"); /* from `gossipod keygen` */
+  if (!bad && key && *key) bad = gossipod_config_set(config, "key", key, GOSSIPOD_TEXT, &error);
   if (!bad) bad = gossipod_start(config, NULL, &node, &error);
   gossipod_config_free(config);
   if (bad) return say(&error);

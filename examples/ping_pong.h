@@ -8,6 +8,7 @@
 #include <csignal>
 #include <cstdint>
 #include <cstdio>
+#include <cstdlib>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -82,12 +83,12 @@ inline sigset_t block_signals() {
 }
 
 inline gossipod::Result<gossipod::Gossipod> start(const Flags& flags, gossipod::Parts parts) {
-  const auto config = gossipod::ConfigBuilder{}
-                          .with_name(flags.name)
-                          .with_addr(flags.ip)
-                          .with_port(flags.port)
-                          .with_network_type(gossipod::NetworkType::local)
-                          .build();
+  gossipod::ConfigBuilder builder;
+  builder.with_name(flags.name).with_addr(flags.ip).with_port(flags.port);
+  builder.with_network_type(gossipod::NetworkType::local);
+  const char* key = std::getenv("GOSSIPOD_KEY");  // from `gossipod keygen`
+  if (key != nullptr && *key != '\0') builder.with_key(key);
+  const auto config = builder.build();
   if (!config) return config.error();
   auto node = gossipod::Gossipod::start(*config, std::move(parts));
   if (!node) return node.error();

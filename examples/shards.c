@@ -1,6 +1,7 @@
 /* shards NAME ADDRESS SEED: publishes a shard, and prints the shards of all members. */
 #include <gossipod/c.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 static void print_shards(const gossipod_node* node) {
   gossipod_states* maps = gossipod_states_take(node);
@@ -26,6 +27,8 @@ int main(int count, char** arguments) {
   gossipod_config* config = gossipod_config_new();
   gossipod_status bad = gossipod_config_set(config, "name", arguments[1], GOSSIPOD_TEXT, &error);
   if (!bad) bad = gossipod_config_set(config, "bind", arguments[2], GOSSIPOD_TEXT, &error);
+  const char* key = getenv("GOSSIPOD_KEY"); /* from `gossipod keygen` */
+  if (!bad && key && *key) bad = gossipod_config_set(config, "key", key, GOSSIPOD_TEXT, &error);
   if (!bad) bad = gossipod_config_set(config, "state", "on", GOSSIPOD_TEXT, &error);
   if (!bad) bad = gossipod_start(config, NULL, &node, &error);
   gossipod_config_free(config);

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <cstdio>
+#include <cstdlib>
 #include <iostream>
 #include <memory>
 #include <string>
@@ -31,8 +32,11 @@ int main(int count, char** arguments) {
     std::fputs("usage: watch NAME ADDRESS [SEED...]\n", stderr);
     return 2;
   }
-  const auto config =
-      gossipod::ConfigBuilder{}.with_name(arguments[1]).with_bind(arguments[2]).build();
+  gossipod::ConfigBuilder builder;
+  builder.with_name(arguments[1]).with_bind(arguments[2]);
+  const char* key = std::getenv("GOSSIPOD_KEY");  // from `gossipod keygen`
+  if (key != nullptr && *key != '\0') builder.with_key(key);
+  const auto config = builder.build();
   if (!config) return gossipod::report(config.error());
   gossipod::Parts parts;
   parts.handler = std::make_shared<Printer>();

@@ -1,5 +1,6 @@
 // cache NAME ADDRESS [SEED]: reads "put KEY VALUE", "get KEY" and "size" until its input ends.
 #include <chrono>
+#include <cstdlib>
 #include <iostream>
 #include <memory>
 #include <sstream>
@@ -35,8 +36,11 @@ int main(int count, char** arguments) {
   });
   gossipod::Components components;
   components.handler = cache;
-  const auto config =
-      gossipod::ConfigBuilder{}.with_name(arguments[1]).with_bind(arguments[2]).build();
+  gossipod::ConfigBuilder builder;
+  builder.with_name(arguments[1]).with_bind(arguments[2]);
+  const char* key = std::getenv("GOSSIPOD_KEY");  // from `gossipod keygen`
+  if (key != nullptr && *key != '\0') builder.with_key(key);
+  const auto config = builder.build();
   if (!config) return report(config.error());
   auto node = gossipod::Gossipod::start(*config, components);
   if (!node) return report(node.error());

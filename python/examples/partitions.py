@@ -9,10 +9,13 @@ In three terminals:
 Then stop one with Ctrl-C or kill -9. The others take over its partitions, and no other partition
 moves. All workers compute the same assignment from the member list, without coordination. While a
 change spreads, for about a second, a partition may have two owners or none.
+
+On several hosts, set GOSSIPOD_KEY to the same key from `gossipod keygen`.
 """
 
 import asyncio
 import contextlib
+import os
 import sys
 
 import gossipod
@@ -22,7 +25,8 @@ PARTITIONS = range(24)
 
 async def work(name: str, address: str, seeds: list[str]) -> None:
     mine: set[int] = set()
-    async with gossipod.Node(name, bind=address, seeds=seeds) as node:
+    keys = os.environ.get("GOSSIPOD_KEY", "").split()
+    async with gossipod.Node(name, bind=address, seeds=seeds, keys=keys) as node:
         async for _ in node.events():
             workers = node.members()
             shares, me = gossipod.Rendezvous(workers), workers[name]

@@ -1,6 +1,6 @@
 """gossipod: cluster membership and failure detection for any process.
 
-    async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
+    async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"], keys=[key]) as node:
         async for event in node.events():
             match event:
                 case gossipod.Joined(member): print(member.name, "is here")

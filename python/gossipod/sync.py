@@ -1,6 +1,6 @@
 """The synchronous nodes: `gossipod.Node` and `gossipod.Serf` without asyncio.
 
-    with gossipod.sync.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"]) as node:
+    with gossipod.sync.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"], keys=[key]) as node:
         for event in node.events(): ...
 
 Blocking calls take a `timeout` in seconds and raise `TimedOut`. Ctrl-C interrupts them, and a

@@ -3,14 +3,17 @@
 
 import base64
 import json
+import os
 import signal
 import textwrap
 import unittest
+import unittest.mock
 
 from examples_test import Running
 from support.code_blocks import code_block
 from support.paths import ROOT
 from support.steady_ports import steady_port
+from support.waiting import wait_until
 
 
 class Member(unittest.TestCase):
@@ -29,6 +32,19 @@ class Member(unittest.TestCase):
         member.program.stdin.close()
         self.assertEqual(0, member.end(), member.lines)
         command.wait_for(r".*leave.*bert.*")
+
+    def test_examples_take_a_key_from_the_environment(self):
+        key = "ab" * 32
+        command = self.started("gossipod", "node", "--name=anna", "--bind=127.0.0.1:0", "--state",
+                               f"--key={key}")
+        address = command.wait_for(r".*?(127\.0\.0\.1:\d+).*").group(1)
+        with unittest.mock.patch.dict(os.environ, GOSSIPOD_KEY=key):
+            for example in ("member", "shards", "watch"):
+                self.started(example, example, "127.0.0.1:0", address)
+            self.started("pong_node", "--name", "pong", "--port", "0", "--join-addr", address)
+        for name in ("member", "shards", "watch", "pong"):
+            wait_until(lambda name=name: any("join" in line and name in line
+                                             for line in command.lines), lambda: command.lines)
 
     def test_prints_the_shards_of_all_members(self):
         command = self.started("gossipod", "node", "--name=anna", "--bind=127.0.0.1:0", "--state")

@@ -66,7 +66,7 @@ class Snippets(unittest.TestCase):
         self.assertGreater(len(bodies), 5)
         usual = "".join(f"#include <{name}>\n" for name in (
             "gossipod/gossipod.h", "gossipod/leader.h", "gossipod/metadata.h", "gossipod/metrics.h",
-            "gossipod/rendezvous.h", "chrono", "cstdio", "string", "vector"))
+            "gossipod/rendezvous.h", "chrono", "cstdio", "cstdlib", "string", "vector"))
         unit = (usual + "\n".join(sorted(includes)) + "\nusing namespace std::chrono_literals;\n"
                 "#define main program\n" + "".join(bodies))
         asio = ["-idirafter", ARGS.asio_include] if ARGS.asio_include else []

@@ -93,7 +93,14 @@ def test_partitions(anna: Worker) -> None:
         shared(anna)
 
 
-def test_the_manual_begins_with_a_program(anna: Worker) -> None:
+@pytest.fixture
+def key(monkeypatch: pytest.MonkeyPatch) -> str:
+    """List it before `anna`, which inherits the variable."""
+    monkeypatch.setenv("GOSSIPOD_KEY", "ab" * 32)
+    return os.environ["GOSSIPOD_KEY"]
+
+
+def test_the_manual_begins_with_a_program(key: str, anna: Worker) -> None:
     address = f"127.0.0.1:{steady_ports.steady_port()}"
     program = code_block("python-first").replace("10.0.0.1:7946", address)
     program = program.replace('"anna"', '"emil"')
@@ -104,12 +111,12 @@ def test_the_manual_begins_with_a_program(anna: Worker) -> None:
         assert interrupted(anna) == 0
         emil.wait(lambda line: line == "anna 1", "they part")
         port = steady_ports.steady_port()
-        with sync.Node("fred", port=port, seeds=address) as fred:
+        with sync.Node("fred", port=port, seeds=address, keys=[key]) as fred:
             emil.wait(lambda line: line == "fred 2", "it lists the sender")
             fred.send("emil", b"ping")
             assert Message(address, b"pong") in fred.events(timeout=30)
         for _ in range(3):  # after a restart, the message overtakes the join
-            with sync.Node("fred", port=port, seeds=address) as fred:
+            with sync.Node("fred", port=port, seeds=address, keys=[key]) as fred:
                 fred.broadcast(b"ping")
                 assert Message(address, b"pong") in fred.events(timeout=30)
         assert interrupted(emil) != 0
