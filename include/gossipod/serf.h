@@ -85,7 +85,7 @@ class GOSSIPOD_EXPORT Serf {
   Serf& operator=(Serf&& other) noexcept;
   ~Serf();
 
-  // Like Gossipod::join, except that a seed is retried only until it has been reached.
+  // Like Gossipod::join. `replay` also delivers the cluster's recent events.
   Result<JoinReport> join(std::string_view seed, Duration longest,
                           serf::Replay replay = serf::Replay::no);
   Result<JoinReport> join(std::span<const std::string> seeds, const JoinOptions& options,

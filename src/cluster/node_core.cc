@@ -73,8 +73,8 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   node.delegate = delegate();
   node.observer = parts_.observer.get();
   node.counters = &published_.counters();
-  // In Serf whoever has left stays out until it joins again, also if it was a seed.
-  node.retries_seeds = layer_ == nullptr || config.join_retry > Duration{0};
+  node.retries_seeds =
+      layer_ == nullptr || layer_->retries_seeds() || config.join_retry > Duration{0};
   node.check_peer = addresses_.make_peer_check(config);
   Executor handler_executor;
   auto opened = catch_system_error([&]() -> Result<void> {
@@ -102,12 +102,7 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   published_.set_self(engine_.machine().self(), loop.body());
   published_.set_running(true);
   tell_started(now, config);
-  using Retries = Addresses::Retries;
-  if (node.retries_seeds) {
-    addresses_.open(config, Retries::always);
-  } else {
-    addresses_.open(config, layer_->retries_seeds() ? Retries::until_reached : Retries::none);
-  }
+  addresses_.open(config, node.retries_seeds);
   after_iteration(now);
   engine_.touch();
   return {};

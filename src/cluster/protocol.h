@@ -48,7 +48,7 @@ class Layer {
   virtual void finish() = 0;
 
   // --- Commands of the node that the layer must take part in. Only before close().
-  // Whether the seeds of a join are retried until they have been reached.
+  // Whether the seeds of a join are retried.
   [[nodiscard]] virtual bool retries_seeds() const = 0;
   // The join counts as in progress while `running` returns true.
   virtual Result<void> begin_join(bool replay, std::function<bool()> running) = 0;

@@ -58,9 +58,9 @@ Error state_is_off() { return {Errc::unsupported, "state", "replicated state is 
 // The parts, in the order in which they need one another.
 struct Node::Parts {
   Parts(const Config& config, const NodeContext& given, TimePoint now)
-      : context{config, given},
-        table{*context.pool, context.rng},
-        seeds{context, table, !given.retries_seeds} {
+      : retries_seeds{given.retries_seeds},
+        context{config, given},
+        table{*context.pool, context.rng} {
     const Endpoint told = advertised(config, given.local);
     context.started = now;
     local.begin(now, own_identity(config, *context.pool, told, config.metadata), given.incarnation);
@@ -221,6 +221,7 @@ struct Node::Parts {
     dissemination.finished().clear();
   }
 
+  const bool retries_seeds;
   bool skips_packet = false;               // the rest of the current one
   TimePoint last_turn = TimePoint::min();  // all earlier deadlines have been handled
   Context context;
@@ -232,7 +233,7 @@ struct Node::Parts {
   Dissemination dissemination{table, context.config.level};
   DirectGossip direct{context, table, dissemination};
   Reconnect reconnect{context};
-  Seeds seeds;
+  Seeds seeds{context, table};
   RecentChanges changes;
   Comparison comparison{context, phase, table, changes};
   ChangeReporter report{context, table, changes};
@@ -463,15 +464,12 @@ void Node::join(TimePoint now, OperationId operation, const Peer& seed) {
   if (parts_->context.leaving) {
     return parts_->context.done(operation, Error{Errc::left, {}, "this node has left the cluster"});
   }
-  parts_->seeds.on_join(now, seed.endpoint);
+  if (parts_->retries_seeds) parts_->seeds.on_join(now, seed.endpoint);
   parts_->push_pull.join(now, seed, operation);
 }
 
-void Node::on_seeds(TimePoint now, std::span<const Endpoint> all) { on_seeds(now, all, {}); }
-
-void Node::on_seeds(TimePoint now, std::span<const Endpoint> all,
-                    std::span<const Endpoint> until_reached) {
-  parts_->seeds.on_named(now, all, until_reached);
+void Node::on_seeds(TimePoint now, std::span<const Endpoint> all) {
+  parts_->seeds.on_named(now, all);
 }
 
 void Node::on_wall_clock(Duration ahead) { parts_->prober.on_wall_clock(ahead); }

@@ -154,8 +154,7 @@ struct Options {
   // Stores the keys elsewhere, instead of keyring_path. It gets the whole keyring, primary first,
   // on a thread that may block. An error refuses the cluster's change. It must not throw.
   std::function<Result<void>(std::span<const std::vector<std::uint8_t>>)> keyring_writer{};
-  // Retries each seed of a join until it has been reached. With Config::join_retry, all seeds are
-  // retried regardless, as in a plain node.
+  // Keeps retrying the seeds of each join, as a plain node does. Config::join_retry implies this.
   bool retry_seeds = true;
 
   // A timeout for Serf::leave: one broadcast_timeout for the leave intent, one for the leave, and

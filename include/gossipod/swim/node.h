@@ -71,9 +71,6 @@ class GOSSIPOD_EXPORT Node {
   // Where seeds lead that are no addresses (host names, lists) has been looked up: to these, and no
   // longer to others. From then on poll_seeds says when to do so again.
   void on_seeds(TimePoint now, std::span<const Endpoint> all);
-  // The same, with further seeds that are retried only until they have been reached.
-  void on_seeds(TimePoint now, std::span<const Endpoint> all,
-                std::span<const Endpoint> until_reached);
 
   // --- Inputs: what the application wants. Each ends in one event `done` of that operation
   void join(TimePoint now, OperationId operation, const Peer& seed);

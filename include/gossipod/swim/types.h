@@ -37,7 +37,7 @@ struct NodeContext {
   Observer* observer = nullptr;  // may be null; must outlive the node
   Counters* counters = nullptr;  // must outlive the node
   // Retry each join() seed while no live member is there. If false, only those of Node::on_seeds
-  // are retried, and not after their member has left.
+  // are retried.
   bool retries_seeds = true;
   Duration wall_clock{};  // time since 1970 at the start; see Config::state_generation
   // Calls Link::ends. Without it, a closed bond is no evidence of a crash.

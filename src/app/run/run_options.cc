@@ -131,8 +131,6 @@ void RunArguments::apply_fleet_defaults(Config& config) const {
   if (!node_.has("name")) {
     config.name += "-" + std::to_string(config.bind.port != 0 ? config.bind.port : getpid());
   }
-  // Also rejoin a seed that has left, because it may be the host's agent during a restart.
-  if (!node_.has("join_retry")) config.join_retry = std::chrono::seconds{5};
 }
 
 Result<RunOptions> RunArguments::options() const {

@@ -10,8 +10,8 @@
 
 namespace gossipod::cluster {
 
-void Addresses::open(const Config& config, Retries retries) {
-  retries_ = retries;
+void Addresses::open(const Config& config, bool retries_seeds) {
+  retries_seeds_ = retries_seeds;
   lookups_.begin(engine_.shared().loop(), config);
   if (!address_) return;
   const auto chosen = [this](const OwnAddress::Choice& choice) {
@@ -30,37 +30,32 @@ void Addresses::close() {
 
 // --- Seeds
 
-// Returns false if the seed is invalid or known, or there is no room.
-bool Addresses::keep(const Seed& seed, bool until_reached) {
+// Returns true if it added a host name.
+bool Addresses::keep(const Seed& seed) {
   if (!seed.place || sources_.size() >= limits::seed_names_max) return false;
   const auto same = [&](const auto& source) { return source->place == *seed.place; };
   if (std::ranges::any_of(sources_, same)) return false;
   sources_.push_back(std::make_shared<Source>());
   sources_.back()->place = *seed.place;
-  sources_.back()->until_reached = until_reached;
-  if (seed.place->host.empty()) sources_.back()->found = {seed.place->endpoint};
-  return true;
+  const bool is_name = !seed.place->host.empty();
+  if (!is_name) sources_.back()->found = {seed.place->endpoint};
+  return is_name;
 }
 
 void Addresses::add_seed(const Seed& seed) {
-  const bool until_reached = retries_ == Retries::until_reached;
-  if (retries_ != Retries::none && keep(seed, until_reached)) {
-    // The join resolves a name itself; the state machine only needs to learn that one exists. A
-    // plain node keeps the addresses that it joins without being told.
-    if (until_reached || !seed.place->host.empty()) publish();
-  }
+  // The join resolves the name itself; the state machine only needs to learn that a name exists.
+  if (retries_seeds_ && keep(seed)) publish();
   if (address_ && seed.place && seed.place->host.empty()) address_->on_seed(seed.place->endpoint);
 }
 
 void Addresses::set_seeds(const PendingPointer<void>& pending, const std::vector<Seed>& seeds) {
   if (!engine_.is_open()) return pending->complete(node_stopped());
   const auto before = std::exchange(sources_, {});
-  for (const Seed& seed : seeds) keep(seed, /*until_reached=*/false);
+  for (const Seed& seed : seeds) keep(seed);
   for (auto& source : sources_) {
     const auto same = [&](const auto& known) { return known->place == source->place; };
     const auto known = std::ranges::find_if(before, same);
     if (known != before.end()) source = *known;
-    source->until_reached = false;
   }
   publish();
   resolve_seeds();
@@ -109,16 +104,13 @@ void Addresses::start_lookups() {
 
 void Addresses::publish() {
   if (!engine_.is_open()) return;
-  std::vector<Endpoint> all, always, until_reached;
+  std::vector<Endpoint> all;
   for (const auto& source : sources_) {
-    for (const Endpoint& endpoint : source->found) {
-      if (engine_.is_own(endpoint)) continue;
-      all.push_back(endpoint);
-      (source->until_reached ? until_reached : always).push_back(endpoint);
-    }
+    all.insert(all.end(), source->found.begin(), source->found.end());
   }
+  std::erase_if(all, [this](const Endpoint& endpoint) { return engine_.is_own(endpoint); });
   if (address_) address_->on_seeds(all);
-  engine_.machine().on_seeds(engine_.now(), always, until_reached);
+  engine_.machine().on_seeds(engine_.now(), all);
   engine_.touch();
 }
 

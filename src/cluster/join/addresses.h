@@ -9,7 +9,6 @@
 #pragma once
 
 #include <cstddef>
-#include <cstdint>
 #include <functional>
 #include <memory>
 #include <optional>
@@ -23,8 +22,6 @@ namespace gossipod::cluster {
 
 class Addresses {
  public:
-  // How long the seeds of join() are retried. Those of set_seeds() always are.
-  enum class Retries : std::uint8_t { none, until_reached, always };
   using PeerCheck = std::function<std::optional<Error>(const Endpoint&)>;
 
   explicit Addresses(Engine& engine) : engine_{engine} {}
@@ -34,7 +31,7 @@ class Addresses {
   // Call after choose_own(). For swim::NodeContext::check_peer: if the node is fixed to a loopback
   // address, the result refuses other hosts. Otherwise it is empty.
   [[nodiscard]] PeerCheck make_peer_check(const Config& config);
-  void open(const Config& config, Retries retries);
+  void open(const Config& config, bool retries_seeds);
   void close();
   void after_iteration(TimePoint now);
 
@@ -44,7 +41,7 @@ class Addresses {
   void resolve_seeds();
   // For a join that has ended before it contacted all of its seeds.
   void retry_seeds() {
-    if (retries_ != Retries::none) publish();
+    if (retries_seeds_) publish();
   }
   void clear_seeds() { sources_.clear(); }
   // As in Lookups.
@@ -57,9 +54,8 @@ class Addresses {
     Place place;
     std::vector<Endpoint> found;
     bool resolving = false;
-    bool until_reached = false;
   };
-  bool keep(const Seed& seed, bool until_reached);
+  bool keep(const Seed& seed);
   [[nodiscard]] Result<void> check(const std::vector<Seed>& seeds) const;
   void start_lookups();
   void publish();
@@ -70,7 +66,7 @@ class Addresses {
   Lookups lookups_;
   std::unique_ptr<OwnAddress> address_;  // null if there is nothing to choose
   PeerCheck check_peer_;
-  Retries retries_ = Retries::always;
+  bool retries_seeds_ = true;
   std::vector<std::shared_ptr<Source>> sources_;  // a lookup may outlive its source
   std::vector<std::weak_ptr<Source>> waiting_;
   std::size_t running_ = 0;

@@ -66,10 +66,9 @@ void Seeds::on_join(TimePoint now, const Endpoint& seed) {
   auto known = std::ranges::find(seeds_, seed, &Seed::endpoint);
   if (known == seeds_.end()) {
     if (seeds_.size() >= limits::seeds_tried_max) return;
-    known = seeds_.insert(seeds_.end(), {.endpoint = seed, .named = false});
+    known = seeds_.insert(seeds_.end(), {.endpoint = seed});
   }
-  if (!serf_rules_) known->named = true;
-  known->reached = false;
+  known->named = true;
   known->free_at = now + join_timeout;
   hurry(now);
 }
@@ -80,29 +79,25 @@ void Seeds::on_end(TimePoint now, const Endpoint& seed, bool answered) {
   // A seed that is not a member's address, such as a load balancer, may lead to other members next
   // time. Each response is a full state sync, though, so wait before trying it again.
   known->free_at = answered ? now + context_.config.reconnect_interval : now;
-  if (answered) known->reached = true;
 }
 
-void Seeds::on_named(TimePoint now, std::span<const Endpoint> all,
-                     std::span<const Endpoint> until_reached) {
+void Seeds::on_named(TimePoint now, std::span<const Endpoint> all) {
   std::vector<Seed> before = std::exchange(seeds_, {});
   bool has_new = false;
-  const auto add = [&](const Endpoint& endpoint, bool living, bool temporary) {
-    if (has_member_at(endpoint) != living) return;
+  const auto add = [&](const Endpoint& endpoint) {
     if (seeds_.size() >= limits::seeds_tried_max) return;
     if (std::ranges::find(seeds_, endpoint, &Seed::endpoint) != seeds_.end()) return;
     const auto known = std::ranges::find(before, endpoint, &Seed::endpoint);
     Seed seed = known != before.end() ? *known : Seed{.endpoint = endpoint};
     seed.named = true;
-    seed.until_reached = temporary;
-    if (living) seed.reached = true;
-    if (known == before.end() && !living) seed.due = has_new = true;
+    if (known == before.end() && !has_member_at(endpoint)) seed.due = has_new = true;
     seeds_.push_back(seed);
   };
   // If there are too many, prefer addresses without a known member.
   for (const bool living : {false, true}) {
-    for (const Endpoint& endpoint : all) add(endpoint, living, false);
-    for (const Endpoint& endpoint : until_reached) add(endpoint, living, true);
+    for (const Endpoint& endpoint : all) {
+      if (has_member_at(endpoint) == living) add(endpoint);
+    }
   }
   for (Seed& seed : before) {
     if (seeds_.size() >= limits::seeds_tried_max) break;
@@ -119,13 +114,6 @@ void Seeds::watch(TimePoint now, std::size_t lost) {
   if (changed) was_alone_ = !was_alone_;
   if (changed || lost > lost_) hurry(now);
   lost_ = lost;
-  if (!serf_rules_ || std::exchange(seen_passages_, table_.passages()) == table_.passages()) return;
-  for (Seed& seed : seeds_) {
-    if (const auto member = table_.find(seed.endpoint)) {
-      seed.left = table_[*member].state == MemberState::left;
-      if (!is_gone(table_[*member].state)) seed.reached = true;
-    }
-  }
 }
 
 bool Seeds::has_member_at(const Endpoint& endpoint) const {
@@ -136,8 +124,7 @@ bool Seeds::has_member_at(const Endpoint& endpoint) const {
 }
 
 bool Seeds::is_tried(TimePoint now, const Seed& seed) const {
-  if (seed.until_reached && seed.reached) return false;
-  return seed.named && !seed.left && seed.free_at <= now && !has_member_at(seed.endpoint);
+  return seed.named && seed.free_at <= now && !has_member_at(seed.endpoint);
 }
 
 void Seeds::begin_round(TimePoint now) {

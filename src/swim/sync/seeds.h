@@ -25,18 +25,13 @@ namespace gossipod::swim {
 
 class Seeds : private NodeView {
  public:
-  // `serf_rules`: only the seeds of on_named are retried, and one whose member has left is not
-  // retried until a member joins there again.
-  Seeds(Context& context, const MemberTable& table, bool serf_rules)
-      : NodeView{context, table}, serf_rules_{serf_rules} {}
+  Seeds(Context& context, const MemberTable& table) : NodeView{context, table} {}
 
   // A join through this seed has started or ended.
   void on_join(TimePoint now, const Endpoint& seed);
   void on_end(TimePoint now, const Endpoint& seed, bool answered);
-  // The sources' current lists. A seed of `until_reached` is no longer retried once it has
-  // responded or had a live member, unless `all` has it too.
-  void on_named(TimePoint now, std::span<const Endpoint> all,
-                std::span<const Endpoint> until_reached);
+  // `all` is the sources' current list.
+  void on_named(TimePoint now, std::span<const Endpoint> all);
   // Call after every input with the number of lost members.
   void watch(TimePoint now, std::size_t lost);
 
@@ -52,9 +47,6 @@ class Seeds : private NodeView {
     TimePoint free_at{};  // earliest time of the next attempt
     bool named = true;    // false if the sources stopped listing it
     bool due = false;
-    bool left = false;
-    bool until_reached = false;
-    bool reached = false;  // since the last join through it
   };
   [[nodiscard]] bool alone() const;
   [[nodiscard]] bool is_fast(TimePoint now) const { return alone() || now < fast_until_; }
@@ -66,7 +58,6 @@ class Seeds : private NodeView {
   void begin_round(TimePoint now);
   void ask_sources(TimePoint now);
 
-  const bool serf_rules_;
   std::vector<Seed> seeds_;
   std::size_t next_seed_ = 0;  // round-robin position
   RetryTimer timer_;
@@ -81,7 +72,6 @@ class Seeds : private NodeView {
 
   bool was_alone_ = true;
   std::size_t lost_ = 0;
-  std::uint64_t seen_passages_ = 0;  // of the table
 };
 
 }  // namespace gossipod::swim

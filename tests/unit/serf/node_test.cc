@@ -64,24 +64,6 @@ TEST_F(SerfNode, SeedsReuniteTheSidesOfAPartitionAfterAForceLeave) {
   EXPECT_EQ(seen(2, 1).status, Status::alive);
 }
 
-TEST_F(SerfNode, ASeedThatHasLeftIsRetriedOnlyAfterItHasJoinedAgain) {
-  start_cluster(2);
-  EXPECT_TRUE(n(2).node().set_seeds(Texts{address(1)}));
-  EXPECT_TRUE(n(1).leave(10s));
-  start(1);
-  pass(5min);
-  EXPECT_EQ(n(1).members().size(), 1U);
-
-  join(1, 2);
-  pass(10s);
-  nodes.erase(1);
-  pass(1min);
-  EXPECT_TRUE(n(2).node().remove("n1"));
-  start(1);
-  pass(10s);
-  EXPECT_EQ(seen(1, 2).status, Status::alive);
-}
-
 TEST_F(SerfNode, JoinRemoveAndLeaveFollowSerf) {
   start_cluster(2);
   EXPECT_TRUE(n(1).event("old", ""));

@@ -57,25 +57,29 @@ TEST_F(SerfSeeds, RetriesCanBeTurnedOff) {
   EXPECT_EQ(n(1).members().size(), 1U);
 }
 
-TEST_F(SerfSeeds, ASeedThatHasLeftStaysOut) {
-  start_apart(2);
-  connect();
-  ASSERT_EQ(seen(1, 2).status, Status::alive);
-  EXPECT_TRUE(n(2).leave(10s));
-  start(2);
-  pass(10min);
-  EXPECT_EQ(seen(1, 2).status, Status::left);
-  EXPECT_EQ(n(2).members().size(), 1U);
+// A restart leaves, and the only seed has nobody to join afterwards.
+TEST_F(SerfSeeds, ASeedThatRestartsAfterALeaveRejoins) {
+  start_cluster(2);
+  EXPECT_TRUE(n(1).leave(10s));
+  start(1);
+  pass(1min);
+  EXPECT_EQ(seen(1, 2).status, Status::alive);
+  EXPECT_EQ(seen(2, 1).status, Status::alive);
 }
 
-TEST_F(SerfSeeds, ASeedThatWasForcedToLeaveStaysOut) {
-  EXPECT_FALSE(start(1).join(address(2), 1s));
-  start(2);
-  join(2, 1);
-  pass(10s);
-  nodes.erase(2);
-  pass(2min);
-  EXPECT_TRUE(n(1).force_leave("n2"));
+TEST_F(SerfSeeds, SoDoesOneOfSetSeeds) {
+  options.retry_seeds = false;
+  start_cluster(2);
+  EXPECT_TRUE(n(2).node().set_seeds(Texts{address(1)}));
+  EXPECT_TRUE(n(1).leave(10s));
+  start(1);
+  pass(1min);
+  EXPECT_EQ(seen(2, 1).status, Status::alive);
+}
+
+TEST_F(SerfSeeds, AnotherMemberThatHasLeftStaysOut) {
+  start_cluster(2);
+  EXPECT_TRUE(n(2).leave(10s));
   start(2);
   pass(10min);
   EXPECT_EQ(seen(1, 2).status, Status::left);
