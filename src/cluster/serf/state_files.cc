@@ -18,7 +18,7 @@
 namespace gossipod::cluster {
 namespace {
 
-constexpr unsigned snapshot_mode = 0644;
+constexpr unsigned snapshot_mode = 0600;  // its hashes could confirm a guessed payload
 constexpr std::size_t waiting_bytes_max = 1 << 20;
 
 std::string errno_text() { return std::generic_category().message(errno); }

@@ -10,6 +10,7 @@
 #include <system_error>
 #include <utility>
 
+#include "app/agent/config/default_paths.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
@@ -19,17 +20,12 @@ constexpr unsigned journal_mode = 0600;  // it holds payloads
 constexpr std::size_t journal_compacted_from = 1 << 20;
 constexpr std::chrono::seconds journal_retry_interval{5};
 
-std::string journal_path(const Settings& settings) {
-  const std::string& snapshot = settings.snapshot_path;
-  return snapshot.empty() || snapshot == "/dev/null" ? "" : snapshot + ".handlers";
-}
-
 std::string journal_errno() { return std::generic_category().message(errno); }
 
 }  // namespace
 
 Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
-  const std::string path = journal_path(settings);
+  const std::string path = beside_snapshot(settings, "handlers");
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) return DecodedJournal{};
   const auto refusal = [&](const std::string& reason) {
@@ -48,7 +44,7 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
 }
 
 void ScriptJournal::open(const Settings& settings, JournalEntries entries) {
-  path_ = journal_path(settings);
+  path_ = beside_snapshot(settings, "handlers");
   if (path_.empty()) return;
   state_ = State::storing;
   entries_ = std::move(entries);
