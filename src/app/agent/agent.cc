@@ -75,7 +75,10 @@ Result<int> Agent::run() {
   const auto addresses =
       discovery_.start(node_, setup_.config, backend_,
                        {[this](const auto& changes) { on_service_changes(changes); },
-                        [this](const View& view) { unit_.on_view(view); }});
+                        [this](const View& view) {
+                          unit_.on_view(view);
+                          backend_.on_view(view);
+                        }});
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
   telemetry_.start(settings_);

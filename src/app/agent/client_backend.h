@@ -32,6 +32,8 @@ class ClientBackend final : public rpc::Backend {
             SerfAsync::Done<JoinReport> done) override {
     joiner_.join(seeds, replay, std::move(done));
   }
+  void on_view(const View& view) { view_ = view; }
+  [[nodiscard]] View view() const override { return view_; }
   void change_tags(serf::Tags set, std::vector<std::string> remove,
                    SerfAsync::Done<void> done) override {
     tags_.change({std::move(set), std::move(remove), std::move(done)});
@@ -71,6 +73,7 @@ class ClientBackend final : public rpc::Backend {
   ServiceDiscovery& discovery_;
   const Scripts& scripts_;
   const Lifecycle lifecycle_;
+  View view_;
 };
 
 }  // namespace gossipod::app::agent

@@ -134,6 +134,16 @@ class AbsentMembers(unittest.TestCase):
             a.ask("force-leave", "bert")
             rotate(a)
 
+    def test_an_agent_that_has_not_joined_keeps_its_primary_key(self):
+        seed = free_address()
+        with Agent("a", "-encrypt", OLD, "-retry-join", seed, "-retry-interval=1s") as a:
+            a.ask("keys", "-install", NEW)
+            self.assertIn("has not joined", a.ask("keys", "-use", NEW, check=False).stderr)
+            with Agent("seed", "-encrypt", OLD, address=seed):
+                a.wait_for_status("seed")
+                a.ask("keys", "-install", NEW)
+                wait_until(lambda: a.ask("keys", "-use", NEW, check=False).returncode == 0, "use")
+
 
 class KeysOnTheHost(unittest.TestCase):
     def test_a_keyring_file_is_closed_to_others(self):

@@ -86,7 +86,8 @@ struct KeyJob {
 
   // The key may be one that only other members have.
   void change_by_id(KeyAction action, const std::string& id, bool force) const {
-    if (const auto allowed = check_no_member_may_return(context.node); !allowed && !force)
+    if (const auto allowed = check_rotation(context.node, context.directory.view());
+        !allowed && !force)
       return reply(http::problem(409, "key_missing_on_members", allowed.error().detail));
     ask(KeyAction::list, {}, [*this, action, id](const Result<KeyReport>& report) {
       for (const auto& [key, count] : report->keys) {

@@ -13,6 +13,7 @@
 #include <string_view>
 
 #include "app/agent/log/log.h"
+#include "app/agent/view/view.h"
 #include "app/services/service_change.h"
 
 namespace gossipod::app::agent::rpc {
@@ -30,6 +31,7 @@ class Backend {
   virtual ~Backend() = default;
   virtual void join(std::vector<std::string> seeds, serf::Replay replay,
                     SerfAsync::Done<JoinReport> done) = 0;
+  [[nodiscard]] virtual View view() const { return {}; }
   // Removes tags, then sets tags, and updates the tags file.
   virtual void change_tags(serf::Tags set, std::vector<std::string> remove,
                            SerfAsync::Done<void> done) = 0;

@@ -428,7 +428,7 @@ void Session::handle(const ListKeysRequest&) {
 // Serf's clients send no Force, and so could not override a refusal.
 bool Session::refuses_key_change(const Omittable<bool>& force) {
   if (force.value.value_or(true)) return false;
-  const auto allowed = check_no_member_may_return(context_.node);
+  const auto allowed = check_rotation(context_.node, context_.backend.view());
   if (!allowed) answer(error_text(allowed.error()), KeyResponse{});
   return !allowed;
 }
