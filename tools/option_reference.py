@@ -64,6 +64,8 @@ def python_type(row: Row) -> str:
         return "Literal" + json.dumps(row["choices"])
     if row["name"].endswith("_file"):
         return "str | bytes | os.PathLike[str]"
+    if row["name"] == "tls_server_name":
+        return "str | bytes | list[str] | tuple[str, ...]"
     takes_bytes = row["kind"] == "text" and row["range"]
     return "str | bytes" if takes_bytes else PYTHON_TYPES[row["kind"]]
 

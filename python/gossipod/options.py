@@ -76,7 +76,7 @@ class Options(TypedDict, total=False):
     tls_cert_file: str | bytes | os.PathLike[str]
     tls_key_file: str | bytes | os.PathLike[str]
     tls_crl_file: str | bytes | os.PathLike[str]
-    tls_server_name: str | bytes
+    tls_server_name: str | bytes | list[str] | tuple[str, ...]
 
     # Network protocol
     label: str | bytes
