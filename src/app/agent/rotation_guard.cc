@@ -21,7 +21,7 @@ Result<void> check_rotation(const Serf& node, const View& view) {
     }
   }
   if (absent.empty()) {
-    if (members.size() > 1 || !view.isolated) return {};
+    if (members.size() > 1 || !view.awaits_seed) return {};
     return Error{Errc::key_absent, "",
                  "no key was changed, because this agent has not joined its cluster and could not "
                  "join afterwards. Wait for the join, or use -force"};

@@ -8,6 +8,7 @@ namespace gossipod::app::agent {
 
 struct View {
   bool joined = false;
+  bool awaits_seed = false;  // it has seeds, and has yet to reach one
   bool name_in_use = false;  // at another address
   // It expects other hosts but reaches none. Clients then get errors, because they keep their last
   // list on an error but accept an empty one. The released interfaces call this "blind".

@@ -206,6 +206,7 @@ ViewMachine::Output ViewMachine::update(Time now, const Node& node) {
   probe(now, output);
   const bool in_outage = state_ != State::connected && now < expires_at_;
   View& view = output.view;
+  view.awaits_seed = awaits_seed_;
   view.name_in_use = node.name_in_use;
   view.isolated = in_outage && is_blind_;
   view.incomplete = in_outage || (death_in_doubt_ && state_ == State::connected);
