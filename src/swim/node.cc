@@ -310,7 +310,7 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
 
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
-      p.anti_entropy.on_ping(sender, m);
+      p.anti_entropy.on_ping(now, sender, m);
       p.broadcasts.on_ping(m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);

@@ -23,10 +23,12 @@ void PushPullSchedule::on_deadline(TimePoint now) {
   }
 }
 
-void PushPullSchedule::on_ping(const Endpoint& from, const wire::Ping& ping) {
+void PushPullSchedule::on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping) {
   if (table_.count(MemberState::alive) > 1 || ping.node != local_identity()->name()) return;
   const auto member = table_.find(ping.source_node);
   if (!member || table_[*member].state != MemberState::left) return;
+  // A member that leaves pings for an acknowledgement. Its next process must not be contacted.
+  if (now - table_[*member].changed < context_.config.probing_interval) return;
   if (table_[*member].identity->endpoint() == from) still_pinging_ = table_[*member].identity;
 }
 

@@ -36,7 +36,7 @@ class PushPullSchedule : private PushPullScheduleParts {
   void ask_for_an_opinion(TimePoint now);
   // A ping from a member that we believe has left shows that it has not. If no other member is
   // alive, it is the next partner: a node that is alone sends no pings and so compares no digests.
-  void on_ping(const Endpoint& from, const wire::Ping& ping);
+  void on_ping(TimePoint now, const Endpoint& from, const wire::Ping& ping);
 
  private:
   static constexpr int opinions_per_interval = 16;

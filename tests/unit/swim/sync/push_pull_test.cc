@@ -36,6 +36,7 @@ TEST(PushPullTest, ANodeThatBelievesAllHaveLeftSyncsWithOneThatStillPingsIt) {
     return names;
   };
   const wire::Ping of_b{.sequence = SequenceNumber{7}, .node = "a", .source_node = "b"};
+  EXPECT_EQ(opened_after(of_b, 2), "");  // part of its leave
   EXPECT_EQ(opened_after(of_b, 3), "");  // not from b's address
   EXPECT_EQ(opened_after(of_b, 2), to_string(endpoint_of(2)));
 }
