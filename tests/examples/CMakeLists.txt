@@ -20,5 +20,6 @@ if(GOSSIPOD_EXAMPLES AND GOSSIPOD_COMMAND)
       ${PROJECT_BINARY_DIR}/examples $<TARGET_FILE_DIR:gossipod_command>)
   set_tests_properties(capi_member PROPERTIES LABELS integration TIMEOUT 180)
   add_dependencies(tests_integration
-    example_member example_shards example_fleet_member example_fleet_member_cpp gossipod_command)
+    example_member example_shards example_fleet_member example_fleet_member_cpp example_watch
+    example_pong_node gossipod_command)
 endif()

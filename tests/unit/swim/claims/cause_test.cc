@@ -33,7 +33,13 @@ class CauseTest : public testing::Test {
     }
     return text;
   }
-  MachineBench bench;
+  // A dead member's name at another address is a conflict only if it cannot be reclaimed.
+  static Config without_reclaim() {
+    Config config = default_config();
+    config.dead_reclaim_time = 0s;
+    return config;
+  }
+  MachineBench bench{without_reclaim()};
 };
 
 TEST_F(CauseTest, AnotherSaidSo) {
