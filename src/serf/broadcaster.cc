@@ -82,11 +82,12 @@ TimePoint Broadcaster::next_deadline() const {
 bool Broadcaster::is_overloaded(LamportTime ltime) const {
   // A push-pull can overtake the direct messages that are on their way.
   const std::size_t lead_max = limits::serf_history - (sends_directly() ? burst : 0);
-  if (queue_.size() < lead_max || context_.node.live_members() <= 1) return false;
+  // The gossip queue can drain faster than the direct path, which then would drop its oldest.
+  const bool direct_lags = !waiting_.empty() && ltime - waiting_.front().ltime >= lead_max;
+  if ((queue_.size() < lead_max && !direct_lags) || context_.node.live_members() <= 1) return false;
   if (!context_.node.uses_multicast()) return true;
   if (!context_.node.needs_gossip() || !reachable_) return false;
-  if (!sends_directly()) return true;
-  return !waiting_.empty() && ltime - waiting_.front().ltime >= lead_max;
+  return !sends_directly() || direct_lags;
 }
 
 }  // namespace gossipod::serf
