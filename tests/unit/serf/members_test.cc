@@ -185,6 +185,7 @@ TEST_F(SerfMembers, FailedAndLeftMembersAreReapedAfterTheirTimeouts) {
 }
 
 TEST_F(SerfMembers, LeaveAndRejoinWithNewTags) {
+  options.retry_seeds = false;
   start_cluster(3);
   for (const char* role : {"web", "db"}) {
     EXPECT_TRUE(n(1).leave(20s) && n(1).leave(1s));
