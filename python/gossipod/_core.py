@@ -35,6 +35,8 @@ def leaves_gracefully(ending: BaseException | None) -> bool:
     """Whether a `with` block ended normally or on request, and not because of an error."""
     if isinstance(ending, BaseExceptionGroup):
         return all(map(leaves_gracefully, ending.exceptions))
+    if isinstance(ending, ConfigError) and ending.field in ("bind", "advertise"):
+        return True  # a seed on this host may have admitted the node before the join was refused
     requests = (SystemExit, KeyboardInterrupt, asyncio.CancelledError, GeneratorExit)
     return ending is None or isinstance(ending, requests)
 
