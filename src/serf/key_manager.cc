@@ -15,6 +15,11 @@ namespace {
 constexpr std::array<std::string_view, 5> key_queries{
     "_serf_install-key", "_serf_use-key", "_serf_use-key", "_serf_remove-key", "_serf_list-keys"};
 
+// The response's trailer has this msgpack `false` if names follow, but no digest.
+constexpr std::array<std::uint8_t, 1> no_key_digest{0xc2};
+// The names of failed members end once they have this size, so that a response stays one datagram.
+constexpr std::size_t failed_names_bytes = 128;
+
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
   std::string names;
@@ -43,6 +48,18 @@ void KeyManager::run(KeyAction action, std::shared_ptr<const Secret> key, OnRepo
   if (action == KeyAction::use && !context_.stats.encrypted) action = KeyAction::force_use;
   jobs_.push_back({action, std::move(key), std::move(done)});
   if (jobs_.size() == 1) begin();
+}
+
+// After a restart, only the snapshot may list one.
+std::set<std::string> KeyManager::failed_members() const {
+  std::set<std::string> names;
+  roster_.for_each([&](const Member& member) {
+    if (member.status == Status::failed) names.insert(member.name);
+  });
+  for (const auto& [name, endpoint] : context_.snapshot_peers) {
+    if (roster_.find(name) == nullptr) names.insert(name);
+  }
+  return names;
 }
 
 void KeyManager::begin() {
@@ -77,8 +94,16 @@ void KeyManager::count(const Reply& reply) {
       decode<KeyResponse>(as_bytes(reply.payload))
           .value_or(KeyResponse{.message = "Failed to decode key query response"});
   wire::Reader rest{response.rest};
-  const KeyAudience::Digest digest = rest.unsigned_integer(UINT64_MAX);
-  audience_.on_response(reply.from, rest.ok() ? std::optional{digest} : std::nullopt);
+  const bool omitted = rest.literal(no_key_digest);
+  const KeyAudience::Digest digest = omitted ? 0 : rest.unsigned_integer(UINT64_MAX);
+  audience_.on_response(reply.from, rest.ok() && !omitted ? std::optional{digest} : std::nullopt);
+  // A node that has joined or restarted since a failure knows nothing about that member.
+  for (std::size_t bytes = 0; bytes < failed_names_bytes;) {
+    const std::string_view name = rest.text();
+    if (!rest.ok() || name.empty()) break;
+    if (roster_.find(name) == nullptr) report.failed.emplace(name);
+    bytes += name.size();
+  }
   if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
     const std::string key = to_base64(job.key->bytes());
     const bool has = std::ranges::count(items(response.keys), std::string_view{key}) > 0;
@@ -94,7 +119,9 @@ void KeyManager::count(const Reply& reply) {
     auto& holders = report.holders[std::string{key}];
     if (holders.empty() || holders.back() != reply.from) holders.push_back(reply.from);
   }
-  if (!response.primary.empty()) ++report.primary_keys[std::string{response.primary}];
+  if (response.primary.empty()) return;
+  ++report.primary_keys[std::string{response.primary}];
+  report.primary_key_of[reply.from] = response.primary;
 }
 
 void KeyManager::end_if_complete() {
@@ -108,6 +135,7 @@ void KeyManager::end() {
   KeyReport& report = round.report;
   report.responses = audience_.responses();
   report.silent = audience_.end();
+  if (round.lists) report.failed.merge(failed_members());
   report.nodes = report.responses + report.silent.size();
   for (const std::string& name : report.silent) report.messages[name] = "no response";
   // After a merge, they may ignore this node's queries as too old until it has their clock.
@@ -169,9 +197,20 @@ bool KeyManager::take(const Event& query) {
 void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
   if (!history_.on_result(query, outcome, orders_)) return;
-  std::string rest;
-  if (const auto digest = audience_.digest())
-    rest = wire::write_string([&](auto& out) { out.unsigned_integer(*digest); });
+  const auto digest = audience_.digest();
+  const auto failed = keys.empty() ? std::set<std::string>{} : failed_members();
+  const std::string rest = wire::write_string([&](auto& out) {
+    if (digest) {
+      out.unsigned_integer(*digest);
+    } else if (!failed.empty()) {
+      out.boolean(false);
+    }
+    std::size_t bytes = 0;
+    for (auto name = failed.begin(); name != failed.end() && bytes < failed_names_bytes; ++name) {
+      out.text(*name);
+      bytes += name->size();
+    }
+  });
   KeyResponse response{.result = outcome.has_value(), .rest = as_bytes(rest)};
   if (!outcome) response.message = outcome.error().detail;
   if (!keys.empty()) response.primary = response.keys.emplace(keys.begin(), keys.end()).front();

@@ -5,6 +5,7 @@
 #include <deque>
 #include <functional>
 #include <memory>
+#include <set>
 #include <span>
 #include <string>
 #include <vector>
@@ -12,6 +13,7 @@
 #include "serf/key_audience.h"
 #include "serf/key_history.h"
 #include "serf/queries.h"
+#include "serf/roster.h"
 
 namespace gossipod::serf {
 
@@ -19,7 +21,8 @@ class KeyManager {
  public:
   using OnReport = std::function<void(Result<KeyReport>)>;
 
-  KeyManager(Context& context, Queries& queries) : context_{context}, queries_{queries} {}
+  KeyManager(Context& context, const Roster& roster, Queries& queries)
+      : context_{context}, roster_{roster}, queries_{queries} {}
 
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
   [[nodiscard]] KeyAudience& audience() { return audience_; }
@@ -39,6 +42,7 @@ class KeyManager {
   };
   struct Round;
 
+  [[nodiscard]] std::set<std::string> failed_members() const;
   void begin();
   void repeat_to(const swim::Identity& newcomer);
   void count(const Reply& reply);
@@ -47,6 +51,7 @@ class KeyManager {
   void finish(Result<KeyReport> outcome);
 
   Context& context_;
+  const Roster& roster_;
   Queries& queries_;
   std::deque<Job> jobs_;          // the first one is running
   std::shared_ptr<Round> round_;  // null while no query is running

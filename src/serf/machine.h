@@ -136,7 +136,7 @@ class Machine final : private swim::Delegate {
   UserEvents events_;
   Queries queries_;
   HeldCopies held_{context_, [this](Bytes message, const Copy& copy) { take_held(message, copy); }};
-  KeyManager keys_{context_, queries_};
+  KeyManager keys_{context_, roster_, queries_};
   NameVote vote_{context_, roster_, queries_};
   Rejoin rejoin_{context_, roster_};
 

@@ -15,6 +15,7 @@
 #include <functional>
 #include <map>
 #include <optional>
+#include <set>
 #include <span>
 #include <string>
 #include <string_view>
@@ -114,6 +115,9 @@ struct KeyReport {
   std::map<std::string, std::vector<std::string>> holders{};  // list: member names by key
   std::vector<std::string> silent{};                          // members that did not respond
   std::optional<Error> error{};                               // empty if all members succeeded
+  std::map<std::string, std::string> primary_key_of{};        // list: the base64 key by member name
+  // list: members that may return with their old keys, as far as any responder knows them
+  std::set<std::string> failed{};
 };
 
 // Events are buffered until none has arrived for `quiescent`, but no longer than `period`. Only the

@@ -3,34 +3,34 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <set>
-#include <string>
+#include <vector>
 
 namespace gossipod::app::agent {
 
-Result<void> check_rotation(const Serf& node, const View& view) {
-  if (!node.stats().encrypted) return {};
-  std::set<std::string> absent;
-  for (const auto& [name, endpoint] : node.snapshot_peers()) absent.insert(name);
-  const auto members = node.members();
-  for (const serf::Member& member : members) {
-    if (member.status == serf::Status::failed) {
-      absent.insert(member.name);
-    } else {
-      absent.erase(member.name);
-    }
+Result<void> check_rotation(serf::KeyAction action, const std::string& key,
+                            const serf::KeyReport& listing, const View& view) {
+  const auto refusal = [](const std::string& why) {
+    return Error{Errc::key_absent, "", "no key was changed, because " + why + ", or use -force"};
+  };
+  if (listing.keys.empty()) return {};  // without encryption, the change itself reports that
+  if (!listing.failed.empty()) {
+    return refusal(
+        fmt::format("these failed members could not return afterwards: {}. Start them and repeat "
+                    "the rotation, remove them with force-leave",
+                    fmt::join(listing.failed, ", ")));
   }
-  if (absent.empty()) {
-    if (members.size() > 1 || !view.awaits_seed) return {};
-    return Error{Errc::key_absent, "",
-                 "no key was changed, because this agent has not joined its cluster and could not "
-                 "join afterwards. Wait for the join, or use -force"};
+  if (listing.nodes == 1 && view.awaits_seed)
+    return refusal("this agent has not joined its cluster and could not join afterwards. Wait");
+  if (action != serf::KeyAction::remove) return {};
+
+  // A member keeps its primary key, but the others would drop it.
+  std::vector<std::string> users = listing.silent;
+  for (const auto& [name, primary] : listing.primary_key_of) {
+    if (primary == key) users.push_back(name);
   }
-  return Error{Errc::key_absent, "",
-               fmt::format("no key was changed, because these failed members could not return "
-                           "afterwards: {}. Start them and repeat the rotation, remove them with "
-                           "force-leave, or use -force",
-                           fmt::join(absent, ", "))};
+  if (users.empty() || users.size() == listing.nodes) return {};
+  return refusal(fmt::format("it may still be the primary key of {}. Repeat keys -use first",
+                             fmt::join(users, ", ")));
 }
 
 }  // namespace gossipod::app::agent

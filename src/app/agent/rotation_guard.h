@@ -1,14 +1,17 @@
-// Keeps a key change from locking out members that cannot take part in it.
+// Keeps a change of the primary key, or a removal, from locking out members.
 #pragma once
 
-#include <gossipod/serf.h>
+#include <gossipod/serf/types.h>
+
+#include <string>
 
 #include "app/agent/view/view.h"
 
 namespace gossipod::app::agent {
 
-// For a change of the primary key or a removal. Fails with key_absent if the agent has yet to
-// join, or names the failed members and those that only the snapshot lists.
-[[nodiscard]] Result<void> check_rotation(const Serf& node, const View& view);
+// `listing` is the current result of KeyAction::list, and `key` is in base64. The error is
+// key_absent, and names the members.
+[[nodiscard]] Result<void> check_rotation(serf::KeyAction action, const std::string& key,
+                                          const serf::KeyReport& listing, const View& view);
 
 }  // namespace gossipod::app::agent

@@ -134,6 +134,26 @@ class AbsentMembers(unittest.TestCase):
             a.ask("force-leave", "bert")
             rotate(a)
 
+    def test_a_later_member_names_a_failed_one_too(self):
+        with (Agent("a", "-encrypt", OLD, "-profile=local", "-gossip-to-the-dead=0s") as a,
+              Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address) as bert):
+            a.wait_for_status("bert")
+            bert.stop(signal.SIGKILL)
+            a.wait_for_status("bert", "failed")
+            with Agent("c", "-encrypt", OLD, "-profile=local", "-join", a.address) as c:
+                self.assertNotIn("bert", c.members())
+                c.ask("keys", "-install", NEW)
+                self.assert_refused(c, "-use", NEW)
+
+    def test_a_key_stays_while_it_is_one_members_primary_key(self):
+        with (Agent("a", env={"GOSSIPOD_KEY": f"{NEW} {OLD}"}) as a,
+              Agent("bert", "-join", a.address, env={"GOSSIPOD_KEY": f"{OLD} {NEW}"})):
+            a.wait_for_status("bert")
+            done = a.ask("keys", "-remove", OLD, check=False)
+            self.assertIn("primary key of bert", done.stderr)
+            self.assertIn(f"{OLD}  [2/2]", a.ask("keys", "-list").stdout)
+            rotate(a)
+
     def test_an_agent_that_has_not_joined_keeps_its_primary_key(self):
         seed = free_address()
         with Agent("a", "-encrypt", OLD, "-retry-join", seed, "-retry-interval=1s") as a:

@@ -115,6 +115,8 @@ class Settings(AgentCase):
     def test_tls_replaces_a_key_unless_another_transport_is_accepted(self):
         options = self.tls_options("a")
         self.assertEqual(self.validate(options).returncode, 0)
+        nameless = self.validate({**options, "tls_server_name": ""}).stderr
+        self.assertRegex(nameless, r"\A[^\n]*tls_server_name: missing[^\n]*\n\Z")
         self.assertIn("could join without TLS",
                       self.validate({**options, "accept_transports": "udp"}).stderr)
 

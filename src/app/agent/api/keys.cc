@@ -86,12 +86,12 @@ struct KeyJob {
 
   // The key may be one that only other members have.
   void change_by_id(KeyAction action, const std::string& id, bool force) const {
-    if (const auto allowed = check_rotation(context.node, context.directory.view());
-        !allowed && !force)
-      return reply(http::problem(409, "key_missing_on_members", allowed.error().detail));
-    ask(KeyAction::list, {}, [*this, action, id](const Result<KeyReport>& report) {
+    ask(KeyAction::list, {}, [*this, action, id, force](const Result<KeyReport>& report) {
       for (const auto& [key, count] : report->keys) {
-        if (listed_key_id(key) == id) return change(action, from_base64(key).value_or(KeyBytes{}));
+        if (listed_key_id(key) != id) continue;
+        const auto allowed = check_rotation(action, key, *report, context.directory.view());
+        if (allowed || force) return change(action, from_base64(key).value_or(KeyBytes{}));
+        return reply(http::problem(409, "key_missing_on_members", allowed.error().detail));
       }
       reply(
           http::problem(404, "unknown_key", "no member has a key with that id; see GET /v1/keys"));

@@ -90,7 +90,8 @@ void check_node(const Settings& settings, const NodeSetup& setup, Problems& prob
       !own.is_unspecified() && !setup.config.allows(own)) {
     problems.add(settings.invalid("allowed", "no network contains the agent's address"));
   }
-  problems.check(check_admission(settings, setup.config));
+  // After an invalid library option, the configuration lacks all of them, including TLS.
+  if (settings.config_builder()) problems.check(check_admission(settings, setup.config));
   problems.check(check_tls_files(settings, setup.config));
 }
 

@@ -409,31 +409,25 @@ void Session::handle(const InstallKeyRequest& request) {
   run_key_action("key installation", serf::KeyAction::install, request.key);
 }
 
+// Serf's clients send no Force, and so could not override a refusal.
 void Session::handle(const UseKeyRequest& request) {
-  if (refuses_key_change(request.force)) return;
-  const bool force = request.force.value.value_or(false);
-  run_key_action("primary key change", force ? serf::KeyAction::force_use : serf::KeyAction::use,
-                 request.key);
+  const auto force = request.force.value;
+  run_key_action("primary key change",
+                 force == true ? serf::KeyAction::force_use : serf::KeyAction::use, request.key,
+                 /*guarded=*/force == false);
 }
 
 void Session::handle(const RemoveKeyRequest& request) {
-  if (refuses_key_change(request.force)) return;
-  run_key_action("key removal", serf::KeyAction::remove, request.key);
+  run_key_action("key removal", serf::KeyAction::remove, request.key,
+                 /*guarded=*/request.force.value == false);
 }
 
 void Session::handle(const ListKeysRequest&) {
   run_key_action("key listing", serf::KeyAction::list, {});
 }
 
-// Serf's clients send no Force, and so could not override a refusal.
-bool Session::refuses_key_change(const Omittable<bool>& force) {
-  if (force.value.value_or(true)) return false;
-  const auto allowed = check_rotation(context_.node, context_.backend.view());
-  if (!allowed) answer(error_text(allowed.error()), KeyResponse{});
-  return !allowed;
-}
-
-void Session::run_key_action(const std::string& title, serf::KeyAction action, std::string base64) {
+void Session::run_key_action(const std::string& title, serf::KeyAction action, std::string base64,
+                             bool guarded) {
   context_.log.info("agent: Initiating " + title);
   std::erase_if(base64, [](char c) { return c == '\r' || c == '\n'; });  // as Go's decoder does
   const auto key = from_base64(base64);
@@ -442,7 +436,14 @@ void Session::run_key_action(const std::string& title, serf::KeyAction action, s
     if (!report) return answer(error_text(report.error()), KeyResponse{});
     answer(report->error ? error_text(*report->error) : "", key_response(action, *report));
   });
-  SerfAsync::keys(context_.node, action, *key, {}, std::move(done));
+  if (!guarded) return SerfAsync::keys(context_.node, action, *key, {}, std::move(done));
+  const auto on_listed = [this, action, key, done](const Result<serf::KeyReport>& listing) {
+    const auto allowed =
+        listing ? check_rotation(action, to_base64(*key), *listing, context_.backend.view())
+                : listing.error();
+    allowed ? SerfAsync::keys(context_.node, action, *key, {}, done) : done(allowed.error());
+  };
+  SerfAsync::keys(context_.node, serf::KeyAction::list, {}, {}, resume<serf::KeyReport>(on_listed));
 }
 
 }  // namespace gossipod::app::agent::rpc

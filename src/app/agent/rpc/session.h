@@ -96,8 +96,9 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   SerfAsync::Done<std::string> answer_json();
 
   void await_disconnect();
-  bool refuses_key_change(const Omittable<bool>& force);
-  void run_key_action(const std::string& title, serf::KeyAction action, std::string base64);
+  // With `guarded`, check_rotation() must allow the action.
+  void run_key_action(const std::string& title, serf::KeyAction action, std::string base64,
+                      bool guarded = false);
   void forward_replies(std::uint64_t seq, const Serf::Query& query);
   std::uint64_t remember_query(const serf::Event& query);
   void refuse(const StateProblem& problem);
