@@ -139,6 +139,45 @@ class ScriptRestart(unittest.TestCase):
         a.wait_for_line("is no longer configured for 4 stored events")
         self.assertEqual(a.read("slow"), "1\n")
 
+    def test_several_changed_handlers_lose_and_repeat_nothing(self):
+        for handlers, quick in (([QUICK + " # edited", SLOW + " # edited"], [*"12345", "new"]),
+                                ([SLOW + " # edited"], [*"12345"])):
+            with self.subTest(handlers):
+                a = self.backlog()
+                a.stop(signal.SIGKILL)
+                a.write("config.json", {"snapshot_path": "snap", "event_handlers": handlers})
+                a.write("gate", "")
+                a.start()
+                send(a, "new")
+                self.assertEqual(wait_for_lines(a, "slow", 6), [*"12345", "new"])
+                self.assertEqual(wait_for_lines(a, "quick", len(quick)), quick)
+
+    def test_a_handler_that_a_reload_edits_keeps_its_order(self):
+        for restarts in (False, True):
+            with self.subTest(restarts=restarts):
+                a = self.backlog()
+                a.write("config.json", {"snapshot_path": "snap", "event_handlers": [
+                    "user=echo $SERF_USER_EVENT >> slow # edited", "query=echo answer"]})
+                a.signal(signal.SIGHUP)
+                wait_until(lambda a=a: "answer" in a.ask("query", "-timeout=200ms", "q").stdout,
+                           a.output)
+                send(a, "6")
+                wait_until(lambda a=a: b"# edited" in (a.folder / JOURNAL).read_bytes(), a.output)
+                if restarts:
+                    a.stop(signal.SIGKILL)
+                    a.start()
+                a.write("gate", "")
+                self.assertEqual(wait_for_lines(a, "slow", 6), [*"123456"])
+
+    def test_a_journal_that_others_can_write_runs_only_configured_commands(self):
+        a = self.backlog()
+        a.stop(signal.SIGKILL)
+        (a.folder / JOURNAL).chmod(0o666)
+        a.write("config.json", {"snapshot_path": "snap", "event_handlers": ["user=true # new"]})
+        a.start()
+        a.wait_for_line("is no longer configured for 4 stored events")
+        self.assertEqual(a.read("slow"), "1\n")
+
     def test_the_released_format_runs_with_member_and_service_events(self):
         record = "echo $SERF_EVENT $SERF_USER_EVENT $SERF_USER_LTIME $SERF_SERVICE_TAGS_1; cat"
         files = {JOURNAL: (TESTS / "released/handlers.1").read_bytes(),

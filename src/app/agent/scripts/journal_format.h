@@ -46,7 +46,8 @@ bool advance_handler(JournalEntries& entries, std::uint64_t number, std::string_
 
 struct DecodedJournal {
   JournalEntries entries{};
-  bool truncated = false;  // it ends in bytes that are no complete record
+  bool truncated = false;   // it ends in bytes that are no complete record
+  bool is_private = false;  // only this user can write the file, so its commands are safe to run
 };
 // Fails if the bytes are not a journal, or one of a later version.
 [[nodiscard]] Result<DecodedJournal> decode_journal(std::string_view bytes);

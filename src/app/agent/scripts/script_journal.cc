@@ -40,6 +40,8 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
   if (!file || !runtime::read_into(file.get(), bytes)) return refusal(journal_errno());
   auto journal = decode_journal(bytes);
   if (!journal) return refusal(journal.error().detail);
+  journal->is_private = fstat(file.get(), &status) == 0 && status.st_uid == geteuid() &&
+                        (status.st_mode & (S_IWGRP | S_IWOTH)) == 0;
   return journal;
 }
 

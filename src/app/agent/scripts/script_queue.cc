@@ -8,6 +8,10 @@ namespace {
 
 bool is_membership_job(const ScriptJob& job) { return job.event && !job.event->members.empty(); }
 
+bool is_same_kind(const ScriptJob& one, const ScriptJob& other) {
+  return one.event && other.event ? one.event->kind == other.event->kind : one.event == other.event;
+}
+
 std::size_t job_bytes(const ScriptJob& job) {
   if (is_membership_job(job)) return 0;
   if (job.event)
@@ -24,6 +28,11 @@ std::size_t job_bytes(const ScriptJob& job) {
 
 }  // namespace
 
+void ScriptQueue::set_configured(const std::vector<EventScript>& scripts) {
+  for (auto& [name, command] : commands_)
+    command.retired = std::ranges::count(scripts, name, &EventScript::command) == 0;
+}
+
 bool ScriptQueue::push(ScriptJob job) {
   constexpr std::size_t batch_max = 256;
   Command& command = commands_[job.command];
@@ -32,7 +41,8 @@ bool ScriptQueue::push(ScriptJob job) {
   command.bytes += bytes;
   if (!job.event && command.entries.size() > (command.running ? 1U : 0U)) {
     ScriptJob& last = command.entries.back().job;
-    if (!last.event && last.services.size() < batch_max) {
+    if (!last.event && last.services.size() < batch_max &&
+        !follows_another(command, job, last.event_number + 1)) {
       last.services.insert(last.services.end(), job.services.begin(), job.services.end());
       last.merged_numbers.push_back(job.event_number);
       command.entries.back().bytes += bytes;
@@ -53,6 +63,18 @@ bool ScriptQueue::has_room_for_membership() const {
   });
 }
 
+bool ScriptQueue::follows_another(const Command& command, const ScriptJob& job,
+                                  std::uint64_t from) const {
+  for (const auto& [name, other] : commands_) {
+    if (&other == &command || (!command.retired && !other.retired)) continue;
+    for (const Entry& entry : other.entries) {
+      if (entry.job.event_number >= job.event_number) break;
+      if (entry.job.event_number >= from && is_same_kind(entry.job, job)) return true;
+    }
+  }
+  return false;
+}
+
 bool ScriptQueue::may_start(const Command& command) const {
   if (command.running) return false;
   const Entry& first = command.entries.front();
@@ -61,7 +83,8 @@ bool ScriptQueue::may_start(const Command& command) const {
       return other.second.running || other.second.entries.front().position < first.position;
     });
   }
-  return !is_membership_job(first.job) || first.job.event_number == *membership_events_.begin();
+  if (is_membership_job(first.job)) return first.job.event_number == *membership_events_.begin();
+  return !follows_another(command, first.job);
 }
 
 std::optional<ScriptJob> ScriptQueue::start_next() {

@@ -1,8 +1,10 @@
 // ScriptQueue: holds the events that handlers have yet to process, and decides which may start.
 //
 // A command processes its events in order, one at a time. The handlers of a membership event start
-// when those of all earlier membership events have finished. Everything else runs concurrently,
-// unless the queue is serial. The oldest job never waits for a newer one that has yet to start.
+// when those of all earlier membership events have finished. A command that is no longer configured
+// keeps its order with all others among events of one kind, because any of them may replace it.
+// Everything else runs concurrently, unless the queue is serial. The oldest job never waits for a
+// newer one that has yet to start.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -18,6 +20,7 @@
 #include <string>
 #include <vector>
 
+#include "app/agent/scripts/event_script.h"
 #include "app/services/service_change.h"
 
 namespace gossipod::app::agent {
@@ -41,6 +44,8 @@ class ScriptQueue {
 
   // Serial: one job at a time, in the order of push(). Applies to queued jobs too.
   void set_serial(bool serial) { serial_ = serial; }
+  // Applies to the commands that have jobs now.
+  void set_configured(const std::vector<EventScript>& scripts);
 
   // Returns false if the limit is reached. Service changes join those that are still waiting.
   // Membership events are always accepted, so the caller holds them back while there is no room.
@@ -64,8 +69,12 @@ class ScriptQueue {
     std::size_t membership_jobs = 0;
     std::size_t bytes = 0;
     bool running = false;  // the first entry
+    bool retired = false;  // no longer configured
   };
 
+  // True if a job of the same kind, from the events in [from, job), must run before `job`.
+  [[nodiscard]] bool follows_another(const Command& command, const ScriptJob& job,
+                                     std::uint64_t from = 0) const;
   [[nodiscard]] bool may_start(const Command& command) const;
 
   std::map<std::string, Command> commands_;

@@ -6,7 +6,6 @@
 #include <chrono>
 #include <utility>
 
-#include "app/agent/scripts/handler_changes.h"
 #include "app/agent/scripts/script_run.h"
 
 namespace gossipod::app::agent {
@@ -22,6 +21,12 @@ std::string entry_title(const JournalEntry& entry) {
   if (!entry.event) return fmt::format("{}:{}", service_event, entry.change.name);
   const std::string kind = to_string(entry.event->kind);
   return entry.event->members.empty() ? fmt::format("{}:{}", kind, entry.event->name) : kind;
+}
+
+bool has_new_command(const JournalEntry& entry, const std::vector<std::string>& commands) {
+  return std::ranges::any_of(commands, [&](const std::string& command) {
+    return std::ranges::count(entry.handlers, command, &HandlerProgress::command) == 0;
+  });
 }
 
 std::size_t waiting_runs(const JournalEntries& entries) {
@@ -50,10 +55,17 @@ Result<void> Scripts::open(const Settings& settings) {
     const auto started =
         std::ranges::count(entry.handlers, Progress::started, &HandlerProgress::progress);
     if (entry.event && started > 0) interrupted_.push_back(entry.event);
-    Reassignment now = reassign_handlers(std::move(entry.handlers), commands_for(entry));
-    for (const std::string& command : now.removed) ++discarded[command];
-    entry.handlers = std::move(now.handlers);
+    const std::vector<std::string> commands = commands_for(entry);
+    // Nothing shows which new command replaces which old one, so the old ones run.
+    const bool keeps_old = stored->is_private && has_new_command(entry, commands);
+    for (auto& [command, progress] : entry.handlers) {
+      const bool waits = progress == Progress::waiting;
+      if (waits && (keeps_old || std::ranges::count(commands, command) > 0)) continue;
+      if (waits) ++discarded[command];
+      progress = Progress::finished;
+    }
     if (push_jobs(entry, /*restored=*/true)) waiting[events_] = std::move(entry);
+    queue_.set_configured(scripts_);
   }
   for (const auto& [command, count] : discarded) {
     log_.warn(
@@ -76,6 +88,7 @@ void Scripts::on_started() {
 void Scripts::configure(const Settings& settings) {
   scripts_ = parse_event_scripts(settings.event_handlers);
   timeout_ = settings.script_timeout;
+  queue_.set_configured(scripts_);
   queue_.set_serial(settings.serialize_handlers);
   start_ready();
 }

@@ -1,11 +1,10 @@
-// The handler journal: its format, its file, and changed handlers.
+// The handler journal: its format and its file.
 #include <gtest/gtest.h>
 
 #include <string>
 #include <vector>
 
 #include "../../serf/folder.h"
-#include "app/agent/scripts/handler_changes.h"
 #include "app/agent/scripts/script_journal.h"
 
 namespace gossipod::app::agent {
@@ -94,29 +93,6 @@ TEST(AgentJournal, ABatchOfServiceChangesStartsAsAWhole) {
     EXPECT_EQ(entry.handlers.at(0).progress, Progress::started);
   journal.on_finish(batch);
   EXPECT_TRUE(ScriptJournal::read(settings)->entries.empty());
-}
-
-// The commands that run, and then those that are reported as removed.
-std::string reassigned(const std::vector<HandlerProgress>& stored,
-                       const std::vector<std::string>& configured) {
-  const Reassignment result = reassign_handlers(stored, configured);
-  std::string text;
-  for (const auto& [command, progress] : result.handlers)
-    text += progress == Progress::waiting ? command : "";
-  for (const std::string& command : result.removed) text += "-" + command;
-  return text;
-}
-
-TEST(AgentJournal, ChangedHandlersRepeatNothing) {
-  const std::vector<HandlerProgress> stored{{"a", Progress::started}, {"b"}};
-  EXPECT_EQ(reassigned(stored, {"b", "a"}), "b");
-  EXPECT_EQ(reassigned(stored, {"a", "b", "x"}), "b");
-  EXPECT_EQ(reassigned(stored, {"a"}), "-b");
-  EXPECT_EQ(reassigned(stored, {"x", "b"}), "b");
-  EXPECT_EQ(reassigned(stored, {"x", "y"}), "y");
-  EXPECT_EQ(reassigned(stored, {"a", "x", "y"}), "xy");
-  EXPECT_EQ(reassigned(stored, {"x"}), "-b");
-  EXPECT_EQ(reassigned({{"a", Progress::finished}, {"a"}}, {"a", "a"}), "a");
 }
 
 }  // namespace

@@ -217,6 +217,21 @@ TEST(AgentScripts, BecomingSerialWaitsForAllRunningJobs) {
   EXPECT_EQ(start_all(queue), "a");
 }
 
+TEST(AgentScripts, ARetiredCommandKeepsItsOrderAmongEventsOfOneKind) {
+  ScriptQueue queue;
+  std::uint64_t number = 0;
+  for (const char* command : {"a", "b", "a"}) {  // edited, and then changed back
+    EXPECT_TRUE(queue.push(job_of(command, Kind::user, ++number)));
+  }
+  EXPECT_TRUE(queue.push(job_of("q", Kind::query, ++number)));
+  queue.set_configured(parse_event_scripts(Texts{"user=a", "query=q"}));
+  EXPECT_EQ(start_all(queue), "aq");
+  queue.finish("a");
+  EXPECT_EQ(start_all(queue), "b");
+  queue.finish("b");
+  EXPECT_EQ(start_all(queue), "a");
+}
+
 TEST(AgentScripts, AQueryThatExpiresInTheQueueIsNotRun) {
   asio::io_context io;
   Log log;
