@@ -78,6 +78,7 @@ Machine::Machine(const Config& config, const Options& options, const Snapshot& s
     : vetoes_{given.delegate},
       restarts_alone_{snapshot.is_used() &&
                       snapshot.members.size() == snapshot.members.count(config.name)},
+      earlier_peers_{snapshot.peer_names(config.name)},
       context_{config, options, with_delegate(given, this), now},
       roster_{context_, vivaldi_, snapshot.member_time},
       events_{context_, event_broadcaster_, snapshot},
@@ -243,7 +244,7 @@ void Machine::on_query(Event query) {
 
 bool Machine::lists_snapshot_peer(const State& state) const {
   return std::ranges::any_of(items(state.status_times), [&](const auto& member) {
-    return context_.snapshot_peers.contains(std::string{member.first});
+    return earlier_peers_.contains(std::string{member.first});
   });
 }
 

@@ -8,6 +8,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -126,8 +127,9 @@ class Machine final : private swim::Delegate {
   void leave_swim();
   [[nodiscard]] std::array<BroadcastQueue*, 5> queues();
 
-  swim::Delegate* const vetoes_;  // may be null
-  const bool restarts_alone_;     // its snapshot lists nobody else, as after a leave
+  swim::Delegate* const vetoes_;               // may be null
+  const bool restarts_alone_;                  // its snapshot lists nobody else, as after a leave
+  const std::set<std::string> earlier_peers_;  // from the snapshot
   Context context_;
   Vivaldi vivaldi_{context_.rng};
   Roster roster_;

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <utility>
 
 #include "base/text.h"
 #include "serf/lamport_clock.h"
@@ -31,8 +32,23 @@ bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
   const auto address = parse_host_port(text.substr(space + 1));
   if (!address || !address->port) return false;
   const auto endpoint = Endpoint::from_ip(address->host, *address->port);
-  if (endpoint) snapshot.members[std::string{text.substr(0, space)}] = {*endpoint, failed};
-  return endpoint.has_value();
+  if (!endpoint) return false;
+  const std::string name{text.substr(0, space)};
+  snapshot.members[name] = {*endpoint, failed};
+  std::erase(snapshot.departed, name);
+  return true;
+}
+
+bool read_gone(Snapshot& snapshot, std::string_view text) {
+  constexpr std::size_t departed_max = 256;
+  std::string name{text};
+  // Trailing spaces may be part of the name, or may have been added by an editor.
+  if (snapshot.members.erase(name) == 0 && snapshot.members.erase(std::string{trimmed(text)}) > 0)
+    name = trimmed(text);
+  std::erase(snapshot.departed, name);
+  snapshot.departed.push_back(std::move(name));
+  if (snapshot.departed.size() > departed_max) snapshot.departed.pop_front();
+  return true;
 }
 
 bool read_time(LamportTime& time, std::string_view text) {
@@ -87,15 +103,11 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
     return read_seen(snapshot.event_time, snapshot.seen_events, line);
   if (strip(line, seen_query_prefix))
     return read_seen(snapshot.query_time, snapshot.seen_queries, line);
-  if (strip(line, gone_prefix)) {
-    // Trailing spaces may be part of the name, or may have been added by an editor.
-    if (snapshot.members.erase(std::string{line}) == 0) {
-      snapshot.members.erase(std::string{trimmed(line)});
-    }
-    return true;
-  }
+  if (strip(line, gone_prefix)) return read_gone(snapshot, line);
   if (trimmed(line) != trimmed(Snapshot::leave_line)) return line.starts_with(obsolete_prefix);
-  if (!snapshot.rejoin_after_leave) snapshot.members.clear();
+  if (snapshot.rejoin_after_leave) return true;
+  snapshot.members.clear();
+  snapshot.departed.clear();
   return true;
 }
 
@@ -138,8 +150,16 @@ Snapshot::Replayed Snapshot::replay(std::string_view lines) {
   return replayed;
 }
 
+std::set<std::string> Snapshot::peer_names(const std::string& self) const {
+  std::set<std::string> names{departed.begin(), departed.end()};
+  for (const auto& [name, known] : members) names.insert(name);
+  names.erase(self);
+  return names;
+}
+
 std::string Snapshot::text() const {
   std::string all;
+  for (const std::string& name : departed) all += line(name, {}, Status::left);
   for (const auto& [name, known] : members) {
     all += line(name, known.endpoint, known.failed ? Status::failed : Status::alive);
   }

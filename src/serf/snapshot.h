@@ -5,7 +5,9 @@
 #include <gossipod/serf/types.h>
 
 #include <cstddef>
+#include <deque>
 #include <map>
+#include <set>
 #include <string>
 #include <string_view>
 
@@ -34,6 +36,8 @@ struct Snapshot {
   [[nodiscard]] bool is_used() const {
     return member_time > 0 || event_time > 0 || !members.empty();
   }
+  // The other members by which `self` recognizes its cluster, including those that are gone.
+  [[nodiscard]] std::set<std::string> peer_names(const std::string& self) const;
 
   // Returns an empty string if the name is empty or contains a line break.
   [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status);
@@ -45,6 +49,7 @@ struct Snapshot {
 
   bool rejoin_after_leave = false;
   std::map<std::string, Known> members{};
+  std::deque<std::string> departed{};  // the latest members that are gone, oldest first
   LamportTime member_time = 0, event_time = 0, query_time = 0;  // the last values used
   SeenMessages seen_events{}, seen_queries{};
 };

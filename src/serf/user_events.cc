@@ -75,11 +75,23 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
   return verdict;
 }
 
-// Also recorded in the snapshot, so that the skipped events are not delivered after a restart.
-void UserEvents::skip_to(LamportTime ltime) {
-  if (ltime == 0 || ltime > clock_.time()) return;
-  cutoff_.skip_through(ltime - 1);
-  context_.record_events_through(ltime - 1);
+// Records the peer's events as seen, so that none is delivered after a restart. They are listed as
+// far back as the peer has one for each time, because a member that loses its clock uses those
+// times again. The rest, which another member may still have, counts as a range.
+void UserEvents::record_as_old(const State& state) {
+  std::multimap<LamportTime, MessageKey> keys;
+  for (const auto& slot : items(state.events)) {
+    if (!slot) continue;
+    for (const PastEvent& past : items(slot->events))
+      keys.emplace(slot->ltime, MessageKey::of_event(slot->ltime, past.name, past.payload));
+  }
+  LamportTime through = state.event_time - 1;
+  while (through > 0 && keys.contains(through)) --through;
+  context_.record_events_through(through);
+  for (const auto& [ltime, key] : keys) {
+    if (ltime > through && ltime < state.event_time)
+      context_.record_seen(Snapshot::Clock::event, key);
+  }
 }
 
 std::string UserEvents::write(State& state) const {
@@ -101,13 +113,12 @@ std::string UserEvents::write(State& state) const {
 void UserEvents::merge(const State& state, Skip skip) {
   clock_.advance_to(state.event_time);
   if (state.event_time <= clock_.time()) {
-    // This peer may no longer have the old events, and a restart must not get them from another.
-    if (cutoff_.awaits_peer_clock() && state.event_time > 0)
-      context_.record_events_through(state.event_time - 1);
+    const bool skips = skip != Skip::nothing;
+    if (state.event_time > 0 && (skips || cutoff_.awaits_peer_clock())) record_as_old(state);
+    if (state.event_time > 0 && skips) cutoff_.skip_through(state.event_time - 1);
     cutoff_.on_peer_clock(state.event_time);
     if (skip == Skip::everything) cutoff_.skip_multicast_to(context_.now, state.event_time);
   }
-  if (skip != Skip::nothing) skip_to(state.event_time);
   // With their positions. Serf sends its ring buffer unsorted.
   std::multimap<LamportTime, std::pair<const PastEvent*, std::size_t>> in_order;
   for (const auto& slot : items(state.events)) {

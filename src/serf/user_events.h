@@ -42,7 +42,7 @@ class UserEvents {
 
  private:
   History::Verdict deliver(const UserEvent& event, const Copy& copy);
-  void skip_to(LamportTime ltime);
+  void record_as_old(const State& state);
 
   Context& context_;
   Broadcaster& broadcaster_;

@@ -141,6 +141,54 @@ TEST_F(SerfSnapshot, AJoinToAnotherClusterStillSkipsItsEvents) {
   EXPECT_EQ(user_events_of(3), Texts{});
 }
 
+TEST_F(SerfSnapshot, TheMemberThatStoppedLastGetsTheEventsSentMeanwhileUnlessItLeft) {
+  for (const bool leaves : {false, true}) {
+    nodes.clear();
+    options = {};
+    write_file(path, "");
+    start_three();
+    EXPECT_TRUE(n(1).event("handled", ""));
+    for (const int i : {1, 2}) EXPECT_TRUE(n(i).leave_for_restart(20s));
+    EXPECT_TRUE(leaves ? n(3).leave(20s) : n(3).leave_for_restart(20s));
+    nodes.clear();
+    write_file(path, on_disk().text());
+    options = {};
+    EXPECT_TRUE(start(1).event("deploy", "v1"));
+    EXPECT_TRUE(n(1).event("deploy", "v2"));
+    pass(10s);
+    options.snapshot_path = path;
+    start(3);
+    join(3);
+    pass(2min);
+    EXPECT_EQ(user_events_of(3), leaves ? Texts{} : (Texts{"user deploy v1", "user deploy v2"}));
+  }
+}
+
+TEST_F(SerfSnapshot, AMemberThatWasAlwaysAloneSkipsTheEventsOfItsFirstCluster) {
+  EXPECT_TRUE(start(1).event("old", ""));
+  pass(10s);
+  options.snapshot_path = path;
+  EXPECT_TRUE(start(3).leave_for_restart(20s));
+  start(3);
+  join(3);
+  pass(2min);
+  EXPECT_EQ(user_events_of(3), Texts{});
+}
+
+TEST_F(SerfSnapshot, SkippedEventsHideNoneOfASeedThatHasLostItsClock) {
+  start_three();
+  nodes.clear();
+  options = {};
+  EXPECT_TRUE(start(1).event("deploy", "v1"));
+  options.snapshot_path = path;
+  for (const Texts& expected : {Texts{"user deploy v1"}, Texts{}}) {
+    start(3);
+    join(3);
+    pass(2min);
+    EXPECT_EQ(user_events_of(3), expected);
+  }
+}
+
 TEST_F(SerfSnapshot, EventsFromBeforeTheFirstStartStayOld) {
   start_cluster(1);
   EXPECT_TRUE(n(1).event("old", ""));
@@ -182,7 +230,8 @@ TEST_F(SerfSnapshot, LeaveClearsTheMembersUnlessRejoinIsSet) {
   forgets.replay(lines);
   keeps.replay(lines);
   EXPECT_EQ(forgets.text(), "clock: 8\nevent-clock: 9\nquery-clock: 14\n");
-  EXPECT_EQ(keeps.text(), "alive: d 127.0.0.1:17949\nclock: 8\nevent-clock: 9\nquery-clock: 14\n");
+  EXPECT_EQ(keeps.text(),
+            "not-alive: a\nalive: d 127.0.0.1:17949\nclock: 8\nevent-clock: 9\nquery-clock: 14\n");
 }
 
 TEST_F(SerfSnapshot, RejoinsAfterACrashAndReceivesMissedEvents) {
