@@ -88,7 +88,7 @@ class Snippets(unittest.TestCase):
             lines += [(where, line[2:]) for line in text.split("\n") if line.startswith("$ ")]
         self.assertGreater(len(lines), 5)
         for where, line in lines:
-            words = line.split("#")[0].split()
+            words = re.sub(r"^[A-Z_]+=\$\(cat [\w.]+\) ", "", line).split("#")[0].split()
             if words and words[0] == "sudo":
                 del words[0]
             if words:
