@@ -162,12 +162,12 @@ class Python(EarlyStart):
                 f"import sys, gossipod\nkeys = [{KEY!r}]\n{program}", *arguments]
 
     def test_a_script_that_a_local_seed_has_admitted_leaves(self):
-        remote = self.remote()
-        self.node(0, "local", "--bind=0.0.0.0:7000", f"--join={self.far}:7946")
-        remote.wait_kind("join", node="local")
+        self.remote()
+        local = self.node(0, "local", "--bind=0.0.0.0:7000", f"--join={self.far}:7946")
+        local.wait_kind("join", node="remote")
         self.assert_refused(*self.python(
             "with gossipod.sync.Node('script', keys=keys, seeds=['127.0.0.1:7000']): pass"))
-        until(lambda: remote.members().get("script", {}).get("state") == "left", "a leave", remote)
+        local.wait_kind("leave", node="script")
 
     def test_a_script_without_bind_fails(self):
         remote = self.remote()

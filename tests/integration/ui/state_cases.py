@@ -12,7 +12,8 @@ class WithState(PageCase):
     def test_follows_changes_and_shows_bounded_text(self):
         agent = self.enterContext(PageAgent("web-1", "-state"))
         other = self.enterContext(PageAgent("web-2", "-state", "-join", agent.address))
-        page = self.watch(agent.url, refused="404")
+        # Once its only peer has failed, the agent withholds the empty list of services.
+        page = self.watch(agent.url, refused="404|503")
         page.open(agent.url)
         page.expect(".member th", ["web-1", "web-2"])
         page.activate('.member button[title="web-2"]')
