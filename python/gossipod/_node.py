@@ -20,7 +20,7 @@ from gossipod.serf import KeyAction, KeyReport, Query, Reply, SerfEvent, SerfMem
 class Node(AsyncCore[Event], NodeCore):
     """A member of a cluster, for asyncio.
 
-        async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=["10.0.0.2"], keys=[key]) as node:
+        async with gossipod.Node("anna", bind="10.0.0.1:7946", seeds=seeds, keys=[key]) as node:
             async for event in node.events(): ...
 
     Most coroutines take no timeout, so use `asyncio.timeout`. A node cannot be restarted.
@@ -41,7 +41,7 @@ class Node(AsyncCore[Event], NodeCore):
 class Serf(AsyncCore[SerfEvent], SerfCore):
     """A full member of a fleet of agents, for asyncio. It is used like a Node.
 
-        async with gossipod.Serf("web-1", bind="10.0.0.1", seeds=["10.0.0.2"], keys=[key]) as node:
+        async with gossipod.Serf("web-1", bind="10.0.0.1", seeds=seeds, keys=[key]) as node:
             await node.send_event("deploy", b"v42")
     """
 

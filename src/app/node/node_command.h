@@ -13,6 +13,6 @@ namespace gossipod::app {
 
 // The exit code of the process. Handler and observer are the command's own; other parts may be
 // brought along.
-[[nodiscard]] int run_node(NodeOptions& options, Output& output, Parts parts = {});
+[[nodiscard]] int run_node(NodeOptions& options, Output& output, Parts brought = {});
 
 }  // namespace gossipod::app

@@ -13,7 +13,7 @@ class SerfSeeds : public VirtualFleet {
     Texts seeds;
     for (int i = 1; i <= count; ++i) {
       seeds.push_back(address(i) + "+self");
-      loop->set_group(start(i).local_member().endpoint, i);
+      loop->set_group(start(i).local_member().endpoint, static_cast<std::uint32_t>(i));
     }
     for (int i = 1; i <= count; ++i) {
       const auto joined = n(i).join(seeds, {.longest = 1s});

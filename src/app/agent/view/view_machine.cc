@@ -18,12 +18,12 @@ constexpr int return_intervals_max = 5;
 }  // namespace
 
 ViewMachine::ViewMachine(Time now, Member self, Duration probing_interval, const Settings& settings,
-                         const std::set<Endpoint>& snapshot)
+                         std::set<Endpoint> snapshot)
     : interval_{probing_interval},
       blind_max_{settings.blind_max},
       started_{now},
       self_{std::move(self)},
-      snapshot_{snapshot},
+      snapshot_{std::move(snapshot)},
       in_start_join_{!settings.start_join.empty()},
       awaits_seed_{in_start_join_ || !settings.retry_join.empty()},
       expires_at_{now + blind_max_} {

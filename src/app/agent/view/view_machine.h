@@ -45,7 +45,7 @@ class ViewMachine {
   };
 
   ViewMachine(Time now, Member self, Duration probing_interval, const Settings& settings,
-              const std::set<Endpoint>& snapshot);
+              std::set<Endpoint> snapshot);
 
   void on_event(Time now, const Event& event);
   // A failed member was forced to leave, or was reaped.
