@@ -31,7 +31,7 @@ Cutoff::Verdict Cutoff::judge(MessageKey key, const Copy& copy) const {
   // Multicast brings nothing from before the start, not even for a replay.
   if (has_multicast_ && copy.is_left_to_multicast() && copy.age &&
       copy.age->sending.at >= started_) {
-    return Verdict::withhold;
+    return Verdict::defer;
   }
   if (replays_) return Verdict::deliver;
   const bool seen_by_first_peer = ltime < first_clock_.value_or(0);

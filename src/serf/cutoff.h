@@ -19,6 +19,7 @@ class Cutoff {
   enum class Verdict : std::uint8_t {
     deliver,
     withhold,  // it is remembered and forwarded, and another copy may be delivered
+    defer,     // the same, but it is new: multicast or a later replay must deliver it
     ignore,
   };
 

@@ -61,8 +61,9 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
       history_.add(clock_.time(), event.ltime, event.name, as_text(event.payload), copy,
                    cut == Cutoff::Verdict::deliver);
   if (!verdict.deliver) {
-    // It must not be replayed after a restart either.
-    if (verdict.is_first_copy) context_.record_seen(Snapshot::Clock::event, key);
+    // An old event must not be replayed after a restart either.
+    if (verdict.is_first_copy && cut != Cutoff::Verdict::defer)
+      context_.record_seen(Snapshot::Clock::event, key);
     return verdict;
   }
   context_.last_message_at = context_.now;

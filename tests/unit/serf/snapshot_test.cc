@@ -341,6 +341,21 @@ TEST_F(SerfSnapshot, KeepsAMemberThatRefutesAForceLeave) {
   EXPECT_TRUE(on_disk().members.contains("n1"));
 }
 
+// Multicast no longer serves a member that has left, but a push-pull can still reach it.
+TEST_F(SerfSnapshot, AnEventThatArrivesDuringTheLeaveRunsAfterTheRestart) {
+  start_three();
+  SerfAsync::leave_for_restart(n(3), {}, [](const Result<void>&) {});
+  pass(700ms);
+  ASSERT_EQ(seen(1, 3).status, Status::left);
+  EXPECT_TRUE(n(1).event("during", ""));
+  static_cast<void>(n(1).join(address(3), 100ms));
+  pass(5s);
+  EXPECT_EQ(user_events_of(3), Texts{});
+  start(3);
+  pass(1min);
+  EXPECT_EQ(user_events_of(3), Texts{"user during"});
+}
+
 TEST_F(SerfSnapshot, IsCompacted) {
   options.snapshot_path = path;
   start(1);
