@@ -87,6 +87,7 @@ Result<int> Agent::run() {
   }
   const auto rpc_address = start_rpc();
   if (!rpc_address) return rpc_address.error();
+  if (auto stored = TagStore{settings_}.commit(settings_.tags); !stored) return stored.error();
   print_banner(*rpc_address, *addresses);
   services_.configure(settings_.services);
   call_when_readable(pending_signals_, [this] {

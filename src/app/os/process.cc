@@ -140,7 +140,7 @@ int Process::start(std::vector<std::string> argv, Options options) {
   sigaction(SIGCHLD, nullptr, &sigchld);
   launch.inherited_sigchld = sigchld.sa_handler;
   if (sigchld.sa_handler == SIG_IGN) std::signal(SIGCHLD, SIG_DFL);
-  may_outlive_us_ = options.parent_death_signal == 0;
+  may_outlive_us_ = !options.await_kill;
   pid_ = spawn_child(launch);
   if (pid_ < 0) return errno;
 

@@ -35,7 +35,8 @@ class Process {
     std::optional<sigset_t> signal_mask{};  // with `inherit`: our mask before Signals::block()
     Errors errors = Errors::file;
     std::optional<std::vector<std::string>> environment{};  // nullopt: ours
-    int parent_death_signal = SIGKILL;                      // 0: the child may outlive us
+    int parent_death_signal = SIGKILL;
+    bool await_kill = true;  // false: the destructor does not wait for a child that it has killed
     // Names of variables that are added to `environment`, with the child's pid as their value.
     std::vector<std::string> pid_variables{};
     // False: start() returns before the program is loaded, which can hang on a dead mount. See

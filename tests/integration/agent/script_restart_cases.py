@@ -3,7 +3,7 @@
 import signal
 import unittest
 
-from script_cases import GATE, send, with_scripts, written
+from script_cases import GATE, has_ended, send, with_scripts, written
 from script_order_cases import wait_for_lines
 from support.agents import Agent, free_address
 from support.paths import TESTS
@@ -54,6 +54,13 @@ class ScriptRestart(unittest.TestCase):
                 a.stop(number)
                 self.check_restart(a)
                 self.assertIn("done' was interrupted during 'user:1'", a.output())
+
+    def test_a_crash_ends_the_running_handler(self):
+        a = self.enterContext(with_scripts(f"user=echo $$ > pid; {GATE}"))
+        send(a, "1")
+        pid = int(written(a, "pid"))
+        a.stop(signal.SIGKILL)
+        wait_until(lambda: has_ended(pid), "the handler's end")
 
     def test_peers_do_not_repeat_stored_events_but_add_later_ones(self):
         b = self.enterContext(Agent("b"))

@@ -29,3 +29,9 @@ class StoredTags(unittest.TestCase):
             self.assertEqual(tags_after_restart(a, "-tag=role=db"),
                              {"role": "db", "health": "failing"})
             self.assertEqual(tags_after_restart(a), {"role": "primary", "health": "failing"})
+
+    def test_a_start_that_fails_forgets_nothing(self):
+        with Agent("a", *FLAGS, files={"s.client-tags": STORED}) as a:
+            with Agent("a", f"-snapshot={a.folder}/s", address=a.address, ready=False) as copy:
+                self.assertEqual(copy.wait(), 1)
+            self.assertEqual(a.read("s.client-tags"), STORED)

@@ -77,7 +77,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
         settings, {Errc::invalid_config, "protocol",
                    fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)}));
   }
-  const auto tags = TagStore{settings}.restore(settings.tags, read_only);
+  const auto tags = TagStore{settings}.restore(settings.tags);
   if (!tags) problems.add(setup_error(tags.error()));
   std::vector<std::string> warnings;
   serf::Options options;

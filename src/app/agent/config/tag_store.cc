@@ -49,20 +49,28 @@ Result<StoredTags> stored_tags_of(const JsonValue& file, const std::string& path
 TagStore::TagStore(const Settings& settings)
     : tags_file_{settings.tags_file}, path_{beside_snapshot(settings, "client-tags")} {}
 
-Result<serf::Tags> TagStore::restore(const serf::Tags& configured, bool read_only) const {
-  if (!tags_file_.empty()) return read_tags_file(tags_file_);
-  if (access(path_.c_str(), F_OK) != 0) return configured;
+Result<StoredTags> TagStore::read() const {
+  if (access(path_.c_str(), F_OK) != 0) return StoredTags{};
   const auto json = read_json(path_);
-  const auto stored = json ? stored_tags_of(*json, path_) : json.error();
-  if (!stored) {
-    return Error{Errc::invalid_config, "",
-                 stored.error().detail + ". Deleting the file returns to the configured tags"};
-  }
-  const StoredTags next = stored->reconfigured(configured);
-  if (!read_only && configured != stored->configured) {
-    if (const auto written = write(next); !written) return written.error();
-  }
-  return next.tags;
+  auto stored = json ? stored_tags_of(*json, path_) : json.error();
+  if (stored) return stored;
+  return Error{Errc::invalid_config, "",
+               stored.error().detail + ". Deleting the file returns to the configured tags"};
+}
+
+Result<serf::Tags> TagStore::restore(const serf::Tags& configured) const {
+  if (!tags_file_.empty()) return read_tags_file(tags_file_);
+  const auto stored = read();
+  if (!stored) return stored.error();
+  return stored->reconfigured(configured).tags;
+}
+
+Result<void> TagStore::commit(const serf::Tags& configured) const {
+  if (!tags_file_.empty()) return {};
+  const auto stored = read();
+  if (!stored) return stored.error();
+  if (stored->configured == configured) return {};
+  return write(stored->reconfigured(configured));
 }
 
 Result<void> TagStore::write(const StoredTags& stored) const {

@@ -23,11 +23,15 @@ class TagStore {
  public:
   explicit TagStore(const Settings& settings);
 
-  // Returns the tags to start with. With `read_only`, no file changes.
-  [[nodiscard]] Result<serf::Tags> restore(const serf::Tags& configured, bool read_only) const;
+  // Returns the tags to start with.
+  [[nodiscard]] Result<serf::Tags> restore(const serf::Tags& configured) const;
+  // Call once the start has succeeded. Forgets the changes that the configuration has overridden.
+  [[nodiscard]] Result<void> commit(const serf::Tags& configured) const;
   [[nodiscard]] Result<void> write(const StoredTags& stored) const;
 
  private:
+  [[nodiscard]] Result<StoredTags> read() const;
+
   std::string tags_file_;
   std::string path_;  // serves without a tags file; empty without a snapshot
 };

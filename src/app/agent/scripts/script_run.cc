@@ -107,7 +107,7 @@ std::string ScriptRun::spawn(const serf::Member& self) {
   const int error =
       process_->start({"/bin/sh", "-c", job_.command}, {.errors = Process::Errors::output,
                                                         .environment = std::move(environment),
-                                                        .parent_death_signal = 0});
+                                                        .await_kill = false});
   if (error != 0) return std::generic_category().message(error);
   auto failed = adopt_pipe(output_->readable, std::move(process_->output()));
   std::string input = job_.event ? script_input(*job_.event) : service_script_input(job_.services);
