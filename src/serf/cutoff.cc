@@ -42,7 +42,8 @@ Cutoff::Verdict Cutoff::judge(MessageKey key, const Copy& copy) const {
   // Before the first exchange of state, nothing shows that a copy with a stale age is new.
   const bool may_be_known = seen_by_first_peer || !first_clock_;
   const bool is_old = copy.age->sending.at < new_from || (copy.age->stale && may_be_known);
-  return is_old ? Verdict::withhold : Verdict::deliver;
+  if (!is_old) return Verdict::deliver;
+  return may_be_known || copy.age->sending.at < started_ ? Verdict::withhold : Verdict::defer;
 }
 
 }  // namespace gossipod::serf

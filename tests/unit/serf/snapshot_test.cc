@@ -343,15 +343,18 @@ TEST_F(SerfSnapshot, KeepsAMemberThatRefutesAForceLeave) {
 
 // Multicast no longer serves a member that has left, but a push-pull can still reach it.
 TEST_F(SerfSnapshot, AnEventThatArrivesDuringTheLeaveRunsAfterTheRestart) {
+  disable_fallback();
   start_three();
   SerfAsync::leave_for_restart(n(3), {}, [](const Result<void>&) {});
   pass(700ms);
   ASSERT_EQ(seen(1, 3).status, Status::left);
+  for (const int i : {1, 2}) loop->cut_datagrams(seen(i, i).endpoint, seen(1, 3).endpoint);
   EXPECT_TRUE(n(1).event("during", ""));
   static_cast<void>(n(1).join(address(3), 100ms));
   pass(5s);
   EXPECT_EQ(user_events_of(3), Texts{});
   start(3);
+  loop->heal_all();
   pass(1min);
   EXPECT_EQ(user_events_of(3), Texts{"user during"});
 }
