@@ -15,7 +15,8 @@ def test_members_join_over_tls(tmp_path: Path) -> None:
     subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-noenc", "-subj", "/CN=test",
                     "-addext", "subjectAltName=DNS:cluster.example", "-out", cert, "-keyout", key],
                    capture_output=True, check=True)
-    options: Options = {"port": 0, "packet_transport": "tls", "tls_server_name": "cluster.example",
+    options: Options = {"port": 0, "packet_transport": "tls",
+                        "tls_server_name": ["other.test", "cluster.example"],
                         "tls_ca_file": cert, "tls_cert_file": cert, "tls_key_file": str(key)}
     with (
         sync.Node("anna", **options) as anna,

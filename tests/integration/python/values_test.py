@@ -52,6 +52,8 @@ def test_python_has_every_library_option() -> None:
     for name, kind in options.kinds().items():
         if name.endswith("_file"):
             assert (kind, named[name]) == ("text", str | bytes | os.PathLike[str]), name
+        elif name == "tls_server_name":
+            assert (kind, named[name]) == ("text", str | bytes | list[str] | tuple[str, ...])
         elif name not in OWN_ARGUMENTS and kind != "choice":
             assert named[name] in types[kind], name
 
