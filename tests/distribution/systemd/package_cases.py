@@ -110,7 +110,7 @@ class Installation(SystemdCase):
         self.sh(f"systemctl stop {UNIT}; systemd-sysusers; systemctl start {UNIT}")
         self.assert_upgraded()
         self.write("/etc/gossipod/rpc.json", json.dumps({"rpc_addr": SOCKET}))
-        self.sh(f"gossipod agent -validate -config-file /etc/gossipod/rpc.json\n"
+        self.sh("gossipod agent -validate -bind 127.0.0.1 -config-file /etc/gossipod/rpc.json\n"
                 f"systemctl restart {UNIT}")
         self.assert_socket_only()
 

@@ -50,6 +50,7 @@ class SystemdCase(unittest.TestCase):
         self.sh(f"ip -n peer address replace {address}/24 dev eth0")
         join = "" if name == "peer" else f"-join=10.0.0.1:7946 -rpc-addr=unix:/run/{name}.sock"
         self.sh(f"systemd-run --unit={name} -p Type=notify -p NetworkNamespacePath=/run/netns/peer "
+                "-p StateDirectory=peers "
                 f"/opt/gossipod agent -node={name} -bind={address} -encrypt={KEY} {join}")
 
     def start_agent(self, **settings):
