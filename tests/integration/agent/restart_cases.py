@@ -85,9 +85,10 @@ class NewAddress(unittest.TestCase):
 
     def check_return(self, how):
         a = self.enterContext(Agent("a"))
-        self.enterContext(Agent("b", "-join", a.address))
+        b = self.enterContext(Agent("b", "-join", a.address))
         old = self.enterContext(Agent("c", "-join", a.address, "-snapshot=snap"))
         wait_until(lambda: old.read("snap").count("alive: ") == 3, "the snapshot")
+        b.wait_for_status("c")  # the snapshot may lead to b, which otherwise accepts the name
         old.signal(signal.SIGSTOP)
         flags = ["-snapshot=snap"] if how == "snapshot" else [how, a.address]
         new = self.enterContext(Probed("c", *flags, files={"snap": old.read("snap")}, ready=False))
