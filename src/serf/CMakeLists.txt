@@ -9,5 +9,5 @@ gossipod_layer(serf UNIT serf
   SOURCES
     broadcast_queue.cc broadcaster.cc coalescer.cc context.cc cutoff.cc history.cc
     key_audience.cc key_history.cc key_manager.cc machine.cc message_age.cc messages.cc name_vote.cc
-    pattern.cc queries.cc rejoin.cc roster.cc seen_messages.cc snapshot.cc types.cc user_events.cc
-    vivaldi.cc)
+    pattern.cc queries.cc receipts.cc rejoin.cc roster.cc seen_messages.cc snapshot.cc types.cc
+    user_events.cc vivaldi.cc)

@@ -88,6 +88,7 @@ struct UserEvent {
 struct Query {
   static constexpr std::uint8_t type = 4;
   static constexpr std::uint32_t wants_ack = 1, no_broadcast = 2;
+  static constexpr std::uint32_t sends_receipts = 4;  // Serf ignores it
   // A bit of `id` that Serf never sets. Unlike the trailer's flag, it always has room in a packet.
   static constexpr std::uint32_t by_multicast = 0x8000'0000;
   LamportTime ltime = 0;
@@ -133,6 +134,7 @@ struct TagFilter {
 struct QueryResponse {
   static constexpr std::uint8_t type = 5;
   static constexpr std::uint32_t is_ack = 1;
+  static constexpr std::uint32_t wants_receipt = 2, is_receipt = 4;  // see Receipts
   LamportTime ltime = 0;
   std::uint32_t id = 0;
   std::string_view from{};

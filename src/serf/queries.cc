@@ -86,16 +86,17 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
           : std::clamp(options.timeout, Duration{0}, max_timeout);
   const Endpoint here = context_.endpoint();
   const std::uint32_t mark = !internal && context_.node.uses_multicast() ? Query::by_multicast : 0;
-  Query query{.ltime = clock_.time(),
-              .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U) | mark,
-              .address = here.address(),
-              .port = here.port,
-              .source = context_.config.name,
-              .flags = options.acks ? Query::wants_ack : 0,
-              .relay_factor = options.relay_factor,
-              .timeout_ns = timeout.count(),
-              .name = name,
-              .payload = payload_of(payload)};
+  Query query{
+      .ltime = clock_.time(),
+      .id = static_cast<std::uint32_t>(context_.rng.next() >> 33U) | mark,
+      .address = here.address(),
+      .port = here.port,
+      .source = context_.config.name,
+      .flags = (options.acks ? Query::wants_ack : 0) | (mark != 0 ? Query::sends_receipts : 0),
+      .relay_factor = options.relay_factor,
+      .timeout_ns = timeout.count(),
+      .name = name,
+      .payload = payload_of(payload)};
   const std::vector<std::string> filters = filters_of(options);
   if (!filters.empty()) query.filters.emplace();
   for (const std::string& filter : filters) query.filters->push_back(as_bytes(filter));
@@ -123,6 +124,10 @@ void Queries::repeat(LamportTime ltime, const Peer& to) {
 }
 
 void Queries::take(const QueryResponse& response) {
+  if ((response.flags & QueryResponse::is_receipt) != 0) return receipts_.take(response);
+  const Member* const sender = roster_.find(response.from);
+  const bool wants_receipt = (response.flags & QueryResponse::wants_receipt) != 0;
+  if (wants_receipt && sender != nullptr) receipts_.confirm(response, *sender);
   const auto found = outgoing_.find(response.ltime);
   if (found == outgoing_.end() || found->second.id != response.id) {
     return context_.drop("response", "no such query is running");
@@ -131,8 +136,7 @@ void Queries::take(const QueryResponse& response) {
   constexpr std::size_t newcomers = 256;  // allowance for members that are not known yet
   if (response.from.empty() || response.from.size() > limits::name_bytes_max ||
       response.payload.size() > limits::serf_response_bytes_max ||
-      (roster_.find(response.from) == nullptr &&
-       query.replied.size() >= 2 * (roster_.size() + newcomers))) {
+      (sender == nullptr && query.replied.size() >= 2 * (roster_.size() + newcomers))) {
     return context_.drop("response", "too large, or not from a member");
   }
   const bool ack = (response.flags & QueryResponse::is_ack) != 0;
@@ -184,7 +188,8 @@ void Queries::take(const Query& query, Bytes encoded, const Copy& copy) {
         cut != Cutoff::Verdict::deliver || roster_.size() == 1 || !context_.merged;
     const bool may_be_late = !verdict.shares_ltime && skipped_at_ + (deadline - sent_at) > sent_at;
     run(query, {query.ltime, query.id, std::string{query.source}, *endpoint, query.relay_factor,
-                deadline, copy.path == Path::local, precedes_join, may_be_late});
+                deadline, copy.path == Path::local, precedes_join, may_be_late,
+                (query.flags & Query::sends_receipts) != 0});
   }
 }
 
@@ -241,8 +246,9 @@ Result<void> Queries::respond(QueryId query, std::string_view payload) {
 
 Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
                             std::string_view payload) {
-  const std::string message = encode(
-      QueryResponse{query.ltime, query.id, context_.config.name, flags, payload_of(payload)});
+  const QueryResponse response{query.ltime, query.id, context_.config.name, flags,
+                               payload_of(payload)};
+  const std::string message = encode(response);
   const Peer to{query.endpoint, query.source};
   const std::size_t limit =
       std::min(context_.options.query_response_size_limit, context_.message_bytes_max);
@@ -253,6 +259,8 @@ Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
   if (message.size() > limit) {
     if (!is_member(to)) return exceeds_limit("response", limit);
     send_over_tcp(to, as_bytes(message));
+  } else if (query.sends_receipts && is_member(to)) {
+    receipts_.send(response, *roster_.find(to.name), query.deadline);
   } else {
     if (!may_send_to(to)) return Error{Errc::unknown_member, query.source, "is not a member"};
     context_.node.send(context_.now, 0, to, as_bytes(message));

@@ -15,6 +15,7 @@
 #include "serf/history.h"
 #include "serf/lamport_clock.h"
 #include "serf/messages.h"
+#include "serf/receipts.h"
 #include "serf/roster.h"
 
 namespace gossipod::serf {
@@ -33,6 +34,7 @@ struct IncomingQuery {
   bool is_local = false;
   bool precedes_join = false;
   bool may_be_late = false;  // otherwise a low Lamport time means that its source's clock lags
+  bool sends_receipts = false;
   bool answered = false;
 };
 
@@ -88,6 +90,7 @@ class Queries {
   TimePoint skipped_at_ = TimePoint::min();  // when the clock last passed an unseen query
   Cutoff cutoff_{context_.now, context_.node.uses_multicast()};
   History history_;
+  Receipts receipts_{context_};
   std::map<LamportTime, Outgoing> outgoing_;
   std::map<QueryId, IncomingQuery> incoming_;
   QueryId last_id_ = 0;

@@ -48,6 +48,30 @@ TEST_F(SerfQueries, AreAcknowledgedAndAnsweredOnce) {
   EXPECT_EQ(n(1).respond(unanswered, "").error().detail, "response is past the deadline");
 }
 
+TEST_F(SerfQueries, RepliesSurvivePacketLoss) {
+  start_cluster(4);
+  loop->set_conditions({.loss_per_thousand = 100});
+  for (int round = 0; round < 30; ++round) {
+    const auto query = n(1).query("q", "", {.nodes = {"n2", "n3", "n4"}, .acks = true});
+    for (const int i : {2, 3, 4}) EXPECT_TRUE(n(i).respond(asked(i), "a"));
+    ASSERT_EQ(replies(query), (Texts{"n2", "n2=a", "n3", "n3=a", "n4", "n4=a"})) << round;
+  }
+}
+
+TEST_F(SerfQueries, AReplyIsRepeatedOnlyIfItsSourceSendsReceipts) {
+  for (const std::uint32_t flags : {1U, 5U}) {
+    LoneMachine lone;
+    lone.mark_alive("n2", 2);
+    Query query = from_n2(1, 1);
+    query.flags = flags;
+    lone.receive(query);
+    std::size_t copies = 0;
+    for (int step = 0; step < 50; ++step, lone.pass(100ms))
+      copies += lone.sent(QueryResponse::type).size();
+    EXPECT_EQ(copies, flags == 1 ? 1U : 4U);  // after 0, 0.1, 0.3 and 0.7 of its 1 s
+  }
+}
+
 TEST_F(SerfQueries, FiltersSelectTheRecipients) {
   start_cluster(3);
   EXPECT_TRUE(n(2).set_tags({{"role", "webserver"}, {"dc", "east"}}) &&
