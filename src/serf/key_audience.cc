@@ -1,3 +1,17 @@
+// The rules by which a key query ends:
+// * Each response has a digest of the live members that its sender knows. The query ends once each
+//   digest equals that of all responders, or of all but one, because no responder then knows a
+//   member that has not responded. Otherwise the source exchanges state with up to eight responders
+//   that differ, and waits for the announcement time. It also waits if a response has no digest.
+// * A member that returns is listed as gone until it refutes that, so digests do not show it. A
+//   responder therefore omits its digest for one announcement time after any member has gone, and
+//   after a join that added no member.
+// * If a left member sends a join intent, the source awaits it for ten announcement times. A
+//   forgotten member joins as a new one, which digests show.
+// * The source sends a running query directly to each member that it learns of, and waits for its
+//   response.
+// * In clusters of up to 256 members, a member sends its unexpired changes directly when it first
+//   joins, so that they cannot arrive after a later command.
 #include "serf/key_audience.h"
 
 #include "swim/common/digest.h"

@@ -1,3 +1,14 @@
+// Changes count in the order of their arrival, with three exceptions, in which a member refuses the
+// losing change with "conflicts with a concurrent key change":
+// * A member's query clock can jump past queries that arrive later, as at a join. For one query
+//   timeout, it therefore refuses a change with a lower Lamport time than a conflicting one that it
+//   has applied. If it has already received another query with that lower time, it accepts the
+//   change, which is then probably new.
+// * If a member changes a key just before its first join, it refuses the cluster's conflicting
+//   changes from before that join, because the others normally receive its change last. They can
+//   still refuse it by these rules, or ignore it if they have run hundreds of queries more.
+// * If two `use` changes with equal times arrive within one `gossip_interval`, the greater source
+//   name wins.
 #include "serf/key_history.h"
 
 #include <gossipod/limits.h>
