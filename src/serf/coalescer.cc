@@ -36,21 +36,24 @@ bool Coalescer::Window::closes(TimePoint now) {
 }
 
 void Coalescer::add(TimePoint now, Event event) {
-  const auto key = [&] {
-    return MessageKey::of_event(event.ltime, event.name, as_bytes(event.payload));
-  };
   if (!event.members.empty() && member_window_.extend(now)) {
     for (Member& member : event.members) add_member(event.kind, std::move(member));
   } else if (event.coalesce && user_window_.extend(now)) {
-    buffered_.push_back(key());
-    std::vector<Event>& newest = users_[event.name];
-    if (!newest.empty() && newest.front().ltime < event.ltime) newest.clear();
-    if (newest.empty() || newest.front().ltime == event.ltime) newest.push_back(std::move(event));
+    add_user(std::move(event));
   } else {
-    if (event.kind == Event::Kind::user) released_.push_back(key());
     ready_.push(std::move(event));
   }
   on_deadline(now);
+}
+
+void Coalescer::add_user(Event event) {
+  std::vector<Event>& newest = users_[event.name];
+  const LamportTime latest = std::max(event.ltime, newest.empty() ? 0 : newest.front().ltime);
+  newest.push_back(std::move(event));
+  std::erase_if(newest, [&](const Event& one) {
+    if (one.ltime < latest) replaced_.push_back(MessageKey::of_event(one));
+    return one.ltime < latest;
+  });
 }
 
 void Coalescer::add_member(Event::Kind kind, Member member) {
@@ -94,7 +97,6 @@ void Coalescer::flush_users() {
     for (Event& event : events) in_order.emplace(LamportTime{event.ltime}, std::move(event));
   }
   for (auto& [ltime, event] : in_order) ready_.push(std::move(event));
-  for (const MessageKey key : std::exchange(buffered_, {})) released_.push_back(key);
 }
 
 void Coalescer::on_deadline(TimePoint now) {

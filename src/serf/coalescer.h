@@ -24,8 +24,8 @@ class Coalescer {
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   [[nodiscard]] std::optional<Event> poll() { return ready_.pop(); }
-  // The user events that are no longer buffered, including replaced ones, since the last call.
-  [[nodiscard]] std::vector<MessageKey> take_released() { return std::exchange(released_, {}); }
+  // The user events that newer ones have replaced since the last call.
+  [[nodiscard]] std::vector<MessageKey> take_replaced() { return std::exchange(replaced_, {}); }
 
  private:
   struct Window {
@@ -37,6 +37,7 @@ class Coalescer {
     bool extend(TimePoint now);
     bool closes(TimePoint now);
   };
+  void add_user(Event event);
   void add_member(Event::Kind kind, Member member);
   void flush_members();
   void flush_users();
@@ -46,7 +47,7 @@ class Coalescer {
   std::map<std::string, std::pair<Event::Kind, Member>> members_;
   std::map<std::string, std::pair<Event::Kind, Member>> emitted_;  // last event, until reaped
   std::map<std::string, std::vector<Event>> users_;
-  std::vector<MessageKey> buffered_, released_;
+  std::vector<MessageKey> replaced_;
   swim::Fifo<Event, 512> ready_;
 };
 

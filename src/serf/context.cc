@@ -135,11 +135,14 @@ void Context::drop(std::string_view what, std::string_view reason) {
                         {{"what", what}, {"reason", reason}});
 }
 
-void Context::record(std::string_view name, const Endpoint& at, Status status) {
-  if (!leaving) snapshot_lines += Snapshot::line(name, at, status);
+void Context::record(const Member& member, Status status) {
+  if (!leaving && !options.snapshot_path.empty())
+    snapshot_lines += Snapshot::line(member.name, member.endpoint, status, member.tags);
   if (status == Status::alive || status == Status::failed) return;
-  if (snapshot_peers.erase(std::string{name}) > 0) removed_peers.emplace_back(name);
+  if (snapshot_peers.erase(member.name) > 0) removed_peers.push_back(member.name);
 }
+
+void Context::record_removal(std::string_view name) { record({std::string{name}}, Status::none); }
 
 void Context::record(Snapshot::Clock clock, LamportTime used) {
   LamportTime& recorded = recorded_[static_cast<std::size_t>(clock)];
@@ -166,7 +169,9 @@ void Context::record_events_through(LamportTime ltime) {
 
 void Context::write_events() {
   constexpr auto clock = Snapshot::Clock::event;
-  for (const MessageKey key : events.take_released()) record_seen(clock, key);
+  for (const MessageKey key : events.take_replaced()) record_seen(clock, key);
+  // Without a line of this time, the clock's line would cover every event up to it.
+  if (unread_ > recorded_[static_cast<std::size_t>(clock)]) record_seen(clock, {unread_, 0});
   if (!std::exchange(has_unwritten_event_, false)) return;
   snapshot_lines += Snapshot::line(clock, recorded_[static_cast<std::size_t>(clock)]);
 }

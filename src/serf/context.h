@@ -4,6 +4,7 @@
 #include <gossipod/serf/types.h>
 #include <gossipod/swim/node.h>
 
+#include <algorithm>
 #include <array>
 #include <functional>
 #include <map>
@@ -63,16 +64,19 @@ class Context {
   // --- Output to the application, the log and the snapshot
   void emit(Event event) { events.add(now, std::move(event)); }
   void drop(std::string_view what, std::string_view reason);
-  void record(std::string_view name, const Endpoint& at, Status status);
+  void record(const Member& member, Status status);
+  void record_removal(std::string_view name);
   void record(Snapshot::Clock clock, LamportTime used);
   void record_seen(Snapshot::Clock clock, MessageKey key);
+  // Records only the time of an event. The driver records the event when the application reads it,
+  // so that other members replay it if this process ends before.
+  void record_unread(LamportTime ltime) { unread_ = std::max(unread_, ltime); }
   void record_events_through(LamportTime ltime);
   // The snapshot has this time already, and no lower one may follow it.
   void resume(Snapshot::Clock clock, LamportTime recorded) {
     recorded_[static_cast<std::size_t>(clock)] = recorded;
   }
-  // Adds the delivered events and their clock to `snapshot_lines`. An event counts once it has left
-  // the coalescer, so that other members replay it if this process is killed before.
+  // Adds the events that coalescing has replaced, and the event clock, to `snapshot_lines`.
   void write_events();
 
   const Config config;  // without keys
@@ -103,6 +107,7 @@ class Context {
   std::map<swim::OperationId, Done> operations_;
   swim::OperationId next_operation_ = first_operation;
   std::array<LamportTime, 3> recorded_{};  // by Snapshot::Clock
+  LamportTime unread_ = 0;
   bool has_unwritten_event_ = false;
 };
 

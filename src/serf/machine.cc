@@ -148,7 +148,7 @@ void Machine::on_node_event(swim::Event event) {
       keys_.audience().expect_return();
       // A reporter that is no member has announced the failure, so a restart need not expect it.
       if (event.kind == Kind::dead && event.other && roster_.find(event.other->name()) == nullptr)
-        context_.record(event.who->name(), {}, Status::none);
+        context_.record_removal(event.who->name());
       if (node().live_members() <= 1) {  // gossip stops when nobody is left to hear it
         for (BroadcastQueue* queue : queues()) queue->release_waiters();
         if (in_leave_gap_) context_.call_in({}, [this] { end_leave_gap(); });

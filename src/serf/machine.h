@@ -3,7 +3,8 @@
 //
 // The driver feeds inputs to node() and polls it for packets and streams. It calls settle() before
 // polling, around stream messages, and before each command, which runs at that time. Afterwards it
-// executes keys().take_orders() and writes take_snapshot_lines().
+// executes keys().take_orders() and writes take_snapshot_lines(). It adds Snapshot::seen_line() for
+// each user event that the application reads.
 #pragma once
 
 #include <functional>

@@ -12,7 +12,10 @@ void Rejoin::begin(const Snapshot& snapshot) {
     const std::size_t first = candidates_.size();
     for (const auto& [name, known] : snapshot.members) {
       const bool ours = name == context_.config.name || known.endpoint == context_.endpoint();
-      if (!ours && known.failed == failed) candidates_.push_back({name, known.endpoint});
+      if (ours || known.failed != failed) continue;
+      candidates_.push_back({name, known.endpoint});
+      const Tags tags = known.metadata.empty() ? Tags{} : decode_tags(as_bytes(known.metadata));
+      roster_.expect({name, known.endpoint, tags, failed ? Status::failed : Status::alive});
     }
     context_.rng.shuffle(std::span{candidates_}.subspan(first));
   }
@@ -24,7 +27,6 @@ void Rejoin::begin(const Snapshot& snapshot) {
   for (const Candidate& one : std::span{candidates_}.first(retried)) {
     context_.node.look_for(context_.now, {one.endpoint, one.name});
   }
-  context_.call_in(context_.config.reconnect_timeout, [this] { forget(); });
   try_next();
 }
 
@@ -50,13 +52,17 @@ void Rejoin::on_outcome(const Candidate& tried, bool joined) {
     context_.reporter.tell(context_.now, Fact::Level::warning, Fact::Id::serf_rejoined,
                            {{"member", ""}, {"address", ""}});
   }
+  if (!in_progress()) await_others();
   try_next();
 }
 
-void Rejoin::forget() {
-  for (const Candidate& one : candidates_) {
-    if (roster_.find(one.name) == nullptr) context_.record(one.name, {}, Status::none);
-  }
+// A join omits suspects, which need time to refute. A node whose name is in use learns no members.
+void Rejoin::await_others() {
+  constexpr int intervals = 5;
+  context_.call_in(intervals * context_.config.probing_interval, [this] {
+    if (context_.leaving) return;
+    context_.node.name_in_use() ? await_others() : roster_.fail_expected();
+  });
 }
 
 }  // namespace gossipod::serf

@@ -1,5 +1,5 @@
 // Rejoin: after a restart, tries the members in the snapshot, live ones first, until a join
-// succeeds. Those that are still missing then get the same reconnect attempts as failed members.
+// succeeds. Those that are still missing then count as failed, as they would after a partition.
 #pragma once
 
 #include <cstddef>
@@ -14,7 +14,7 @@ namespace gossipod::serf {
 
 class Rejoin {
  public:
-  Rejoin(Context& context, const Roster& roster) : context_{context}, roster_{roster} {}
+  Rejoin(Context& context, Roster& roster) : context_{context}, roster_{roster} {}
 
   void begin(const Snapshot& snapshot);
   [[nodiscard]] bool in_progress() const { return !joined_ && failed_ < candidates_.size(); }
@@ -29,10 +29,10 @@ class Rejoin {
 
   void try_next();
   void on_outcome(const Candidate& tried, bool joined);
-  void forget();
+  void await_others();
 
   Context& context_;
-  const Roster& roster_;
+  Roster& roster_;
   std::vector<Candidate> candidates_;
   std::size_t tried_ = 0;
   std::size_t failed_ = 0;

@@ -33,6 +33,7 @@ Roster::Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered)
 void Roster::on_join(const swim::Identity& who) {
   Row& row = rows_[std::string{who.name()}];
   describe(row.member, who);
+  expected_.erase(row.member.name);
   if (row.member.status == Status::failed && context_.now - row.gone_at < flap_window) {
     ++context_.stats.member_flaps;
   }
@@ -41,17 +42,16 @@ void Roster::on_join(const swim::Identity& who) {
   row.joined_at = context_.now;
   set_status(row, early && early.mapped().leave ? Status::leaving : Status::alive);
   ++context_.stats.member_joins;
-  context_.record(who.name(), who.endpoint(), Status::alive);
+  context_.record(row.member, Status::alive);
   emit(Event::Kind::member_join, row.member);
 }
 
 void Roster::on_update(const swim::Identity& who) {
   Row* const row = row_of(who.name());
   if (row == nullptr) return;
-  if (row->member.endpoint != who.endpoint()) {
-    context_.record(who.name(), who.endpoint(), Status::alive);
-  }
   describe(row->member, who);
+  // A forced leave has already removed it from the snapshot.
+  if (row->member.status == Status::alive) context_.record(row->member, Status::alive);
   ++context_.stats.member_updates;
   emit(Event::Kind::member_update, row->member);
 }
@@ -64,10 +64,40 @@ void Roster::on_gone(const swim::Identity& who, bool left_gracefully) {
   const Prune prune = row->prune;
   row->gone_at = context_.now;
   set_status(*row, left ? Status::left : Status::failed);
-  ++(left ? context_.stats.member_leaves : context_.stats.member_failures);
-  emit(left ? Event::Kind::member_leave : Event::Kind::member_failed, row->member);
+  report_gone(*row);
   if (prune == Prune::here) erase(*row, true);
   if (prune == Prune::everywhere) announce_leave(std::string{who.name()}, true, [](const auto&) {});
+}
+
+void Roster::report_gone(const Row& row) {
+  const bool left = row.member.status == Status::left;
+  ++(left ? context_.stats.member_leaves : context_.stats.member_failures);
+  emit(left ? Event::Kind::member_leave : Event::Kind::member_failed, row.member);
+}
+
+// --- Members of the snapshot
+
+void Roster::expect(Member member) {
+  if (member.status == Status::failed) {
+    add_absent(std::move(member), Status::failed);
+  } else {
+    std::string name = member.name;
+    expected_.emplace(std::move(name), std::move(member));
+  }
+}
+
+void Roster::fail_expected() {
+  for (auto& [name, member] : std::exchange(expected_, {}))
+    report_gone(add_absent(std::move(member), Status::failed));
+}
+
+Roster::Row& Roster::add_absent(Member member, Status status) {
+  Row& row = rows_[member.name];
+  row.member = std::move(member);
+  if (const auto early = early_.extract(row.member.name)) row.ltime = early.mapped().ltime;
+  row.gone_at = context_.now;
+  set_status(row, status);
+  return row;
 }
 
 // --- Intents
@@ -91,8 +121,6 @@ bool Roster::keep_early(std::string_view name, LamportTime ltime, bool leave) {
   early_[std::string{name}] = {ltime, leave, context_.now};
   sweep_at_ = std::min(sweep_at_, context_.now + intent_lifetime);
   if (leave) context_.node.stop_looking_for(name);
-  if (leave && context_.snapshot_peers.contains(std::string{name}))
-    context_.record(name, {}, Status::none);
   return true;
 }
 
@@ -104,14 +132,24 @@ bool Roster::take(const JoinIntent& intent) {
   row->ltime = intent.ltime;
   if (row->member.status != Status::leaving) return true;
   set_status(*row, Status::alive);
-  context_.record(intent.node, row->member.endpoint, Status::alive);  // see announce_leave
+  context_.record(row->member, Status::alive);  // see announce_leave
+  return true;
+}
+
+bool Roster::take_early(const LeaveIntent& intent) {
+  if (!keep_early(intent.node, intent.ltime, true)) return false;
+  if (auto expected = expected_.extract(std::string{intent.node})) {
+    Row& row = add_absent(std::move(expected.mapped()), Status::left);
+    report_gone(row);
+    if (intent.prune) erase(row, true);
+  }
   return true;
 }
 
 bool Roster::take(const LeaveIntent& intent) {
   if (!witness(intent.ltime)) return false;
   Row* const row = row_of(intent.node);
-  if (row == nullptr) return keep_early(intent.node, intent.ltime, true);
+  if (row == nullptr) return take_early(intent);
   const bool ours = intent.node == context_.config.name;
   if (ours && !context_.leaving) {
     // Refute equal times too: a member that received this leave first ignores our earlier join.
@@ -149,7 +187,7 @@ void Roster::announce_leave(const std::string& name, bool prune, Done done) {
   const bool is_new = take(intent);
   if (present && name != context_.config.name) {
     if (prune) row->prune = Prune::everywhere;
-    context_.record(name, {}, Status::none);  // in case this node restarts before the verdict
+    context_.record_removal(name);  // in case this node restarts before the verdict
   }
   if (!is_new || context_.node.live_peers(1).empty()) return done({});
   context_.originate(
@@ -261,13 +299,13 @@ void Roster::set_status(Row& row, Status status) {
   row.reap_at = row.gone_at +
                 (failed ? context_.config.reconnect_timeout : context_.options.tombstone_timeout);
   gone_.emplace(row.reap_at, name);
-  context_.record(name, row.member.endpoint, status);
+  context_.record(row.member, status);
   if (!failed) context_.node.stop_looking_for(name);
 }
 
 void Roster::erase(Row& row, bool forced) {
   const std::string name = row.member.name;
-  if (row.member.status == Status::failed) context_.record(name, {}, Status::none);
+  if (row.member.status == Status::failed) context_.record_removal(name);
   emit(Event::Kind::member_reap, row.member, forced);
   gone_.erase({row.reap_at, name});
   log_status(context_, name, Status::none);

@@ -25,6 +25,11 @@ class Roster {
   void on_update(const swim::Identity& who);
   void on_gone(const swim::Identity& who, bool left_gracefully);
 
+  // --- Members of the snapshot. One that had failed is listed again, without an event. The others
+  // are reported when they join, when their leave becomes known, or by fail_expected().
+  void expect(Member member);
+  void fail_expected();
+
   // --- Intents. take() returns true if the intent is new.
   bool take(const JoinIntent& intent);
   bool take(const LeaveIntent& intent);
@@ -80,6 +85,9 @@ class Roster {
   [[nodiscard]] Row* row_of(std::string_view name);
   [[nodiscard]] bool witness(LamportTime ltime);
   bool keep_early(std::string_view name, LamportTime ltime, bool leave);
+  bool take_early(const LeaveIntent& intent);
+  Row& add_absent(Member member, Status status);
+  void report_gone(const Row& row);
   void resend_leave_intents();
   void doubt_leave(const Row& row);
   void verify_leaves();
@@ -94,6 +102,7 @@ class Roster {
   std::map<std::string, Row, std::less<>> rows_;
   std::set<std::pair<TimePoint, std::string>> gone_;       // by reap_at
   std::map<std::string, EarlyIntent, std::less<>> early_;  // for members not known yet
+  std::map<std::string, Member> expected_;                 // by the snapshot, and without a row
   std::map<std::string, int> unverified_;                  // push-pulls left per doubted leave
   TimePoint sweep_at_ = never;                             // next expiry check of early_
 };

@@ -18,6 +18,9 @@ struct MessageKey {
   std::uint32_t mark = 0;  // a query's ID, or a hash of an event's name and payload
 
   [[nodiscard]] static MessageKey of_event(LamportTime ltime, std::string_view name, Bytes payload);
+  [[nodiscard]] static MessageKey of_event(const Event& event) {
+    return of_event(event.ltime, event.name, as_bytes(event.payload));
+  }
   // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
   friend auto operator<=>(const MessageKey&, const MessageKey&) = default;
 };

@@ -6,7 +6,9 @@
 #include <array>
 #include <utility>
 
+#include "base/key_text.h"
 #include "base/text.h"
+#include "serf/codec.h"
 #include "serf/lamport_clock.h"
 
 namespace gossipod::serf {
@@ -18,6 +20,7 @@ constexpr std::array<std::string_view, 3> clock_prefixes{
     "clock: ", "event-clock: ", "query-clock: "};
 // With the format version. A reader that skips these lines falls back to the clocks.
 constexpr std::string_view seen_event_prefix = "# v2 event: ", seen_query_prefix = "# v2 query: ";
+constexpr std::string_view tags_prefix = "# v2 tags: ";
 
 bool strip(std::string_view& text, std::string_view start) {
   if (!text.starts_with(start)) return false;
@@ -37,6 +40,19 @@ bool read_member(Snapshot& snapshot, std::string_view text, bool failed) {
   snapshot.members[name] = {*endpoint, failed};
   std::erase(snapshot.departed, name);
   return true;
+}
+
+bool read_tags(Snapshot& snapshot, std::string_view text) {
+  const auto metadata = from_base64(take_until(text, ' '));
+  auto member = snapshot.members.find(std::string{text});
+  if (member == snapshot.members.end()) member = snapshot.members.find(std::string{trimmed(text)});
+  if (metadata && member != snapshot.members.end()) member->second.metadata = as_text(*metadata);
+  return metadata.has_value();
+}
+
+std::string tags_line(std::string_view name, std::string_view metadata) {
+  if (metadata.empty()) return {};
+  return std::string{tags_prefix} + to_base64(as_bytes(metadata)) + ' ' + std::string{name} + '\n';
 }
 
 bool read_gone(Snapshot& snapshot, std::string_view text) {
@@ -94,6 +110,7 @@ std::string seen_line_start(Snapshot::Clock clock, LamportTime ltime) {
 bool read_line(Snapshot& snapshot, std::string_view line) {
   if (strip(line, alive_prefix)) return read_member(snapshot, line, false);
   if (strip(line, failed_prefix)) return read_member(snapshot, line, true);
+  if (strip(line, tags_prefix)) return read_tags(snapshot, line);
   if (strip(line, clock_prefixes[0])) return read_time(snapshot.member_time, line);
   if (strip(line, clock_prefixes[1]))
     return read_clock(snapshot.event_time, snapshot.seen_events, line);
@@ -112,10 +129,10 @@ bool read_line(Snapshot& snapshot, std::string_view line) {
 }
 
 bool is_truncated_line(std::string_view tail) {
-  const std::array prefixes{alive_prefix,        gone_prefix,       failed_prefix,
-                            obsolete_prefix,     clock_prefixes[0], clock_prefixes[1],
-                            clock_prefixes[2],   seen_event_prefix, seen_query_prefix,
-                            Snapshot::leave_line};
+  const std::array prefixes{alive_prefix,      gone_prefix,         failed_prefix,
+                            obsolete_prefix,   clock_prefixes[0],   clock_prefixes[1],
+                            clock_prefixes[2], seen_event_prefix,   seen_query_prefix,
+                            tags_prefix,       Snapshot::leave_line};
   return std::ranges::any_of(prefixes, [&](std::string_view prefix) {
     return prefix.starts_with(tail.substr(0, prefix.size()));
   });
@@ -162,15 +179,18 @@ std::string Snapshot::text() const {
   for (const std::string& name : departed) all += line(name, {}, Status::left);
   for (const auto& [name, known] : members) {
     all += line(name, known.endpoint, known.failed ? Status::failed : Status::alive);
+    all += tags_line(name, known.metadata);
   }
   all += seen_text(Clock::event, seen_events) + seen_text(Clock::query, seen_queries);
   return all + line(Clock::member, member_time) + line(Clock::event, event_time) +
          line(Clock::query, query_time);
 }
 
-std::string Snapshot::line(std::string_view name, const Endpoint& at, Status status) {
+std::string Snapshot::line(std::string_view name, const Endpoint& at, Status status,
+                           const Tags& tags) {
   if (name.empty() || name.find_first_of("\r\n") != std::string_view::npos) return {};
-  const std::string place = std::string{name} + ' ' + to_string(at) + '\n';
+  const std::string place = std::string{name} + ' ' + to_string(at) + '\n' +
+                            tags_line(name, tags.empty() ? "" : encode(TagMap{borrow(tags)}));
   if (status == Status::alive) return std::string{alive_prefix} + place;
   std::string gone = std::string{gone_prefix} + std::string{name} + '\n';
   if (status == Status::failed) gone += std::string{failed_prefix} + place;

@@ -20,6 +20,7 @@ struct Snapshot {
   struct Known {
     Endpoint endpoint;
     bool failed = false;
+    std::string metadata{};  // its encoded tags
   };
   struct Replayed {
     std::size_t bytes = 0;  // in complete lines
@@ -40,7 +41,8 @@ struct Snapshot {
   [[nodiscard]] std::set<std::string> peer_names(const std::string& self) const;
 
   // Returns an empty string if the name is empty or contains a line break.
-  [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status);
+  [[nodiscard]] static std::string line(std::string_view name, const Endpoint& at, Status status,
+                                        const Tags& tags = {});
   [[nodiscard]] static std::string line(Clock clock, LamportTime used);
   // For events and queries. The line of their clock must follow, with the latest time of these.
   [[nodiscard]] static std::string seen_line(Clock clock, MessageKey key);

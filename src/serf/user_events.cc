@@ -68,6 +68,7 @@ History::Verdict UserEvents::deliver(const UserEvent& event, const Copy& copy) {
   }
   context_.last_message_at = context_.now;
   ++context_.stats.events;
+  context_.record_unread(event.ltime);
   context_.emit({.kind = Event::Kind::user,
                  .name = std::string{event.name},
                  .payload = std::string{as_text(event.payload)},

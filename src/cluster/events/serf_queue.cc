@@ -75,6 +75,7 @@ serf::Event SerfEventPolicy::to_value(Item& item) {
     const Duration waited = clock_ != nullptr ? clock_->now() - item->at : Duration{0};
     item->remaining = std::max(item->timeout - std::max(waited, Duration{0}), Duration{0});
   }
+  if (item->kind == serf::Event::Kind::user && on_read_) on_read_(*item);
   return std::move(*item);
 }
 

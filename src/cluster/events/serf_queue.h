@@ -5,6 +5,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <string_view>
 #include <utility>
@@ -23,7 +24,10 @@ class SerfEventPolicy {
   static constexpr bool released_on_loop = false;
 
   SerfEventPolicy() = default;  // queries do not expire
-  explicit SerfEventPolicy(std::shared_ptr<const LoopClock> clock) : clock_{std::move(clock)} {}
+  // `on_read` gets each user event on the thread that takes it, without the queue's lock.
+  using OnRead = std::function<void(const serf::Event&)>;
+  explicit SerfEventPolicy(std::shared_ptr<const LoopClock> clock, OnRead on_read = {})
+      : clock_{std::move(clock)}, on_read_{std::move(on_read)} {}
 
   [[nodiscard]] static Role role(const Item& item);
   [[nodiscard]] static std::size_t cost(const Item& item);
@@ -41,6 +45,7 @@ class SerfEventPolicy {
   void set_listed(std::string_view name, bool listed);
 
   std::shared_ptr<const LoopClock> clock_;
+  OnRead on_read_;
   // The members that the application has heard of, until it gets their reap. The queue alone does
   // not show this, because a failed member joins like a new one. Sorted hashes of the names need no
   // allocation per member.

@@ -41,12 +41,14 @@ Result<bool> preview_order(KeyList& keys, const serf::KeyOrder& order) {
 }  // namespace
 
 SerfCore::SerfCore(serf::Options options, std::shared_ptr<serf::Handler> handler)
-    : options_{std::move(options)}, handler_{std::move(handler)}, files_{options_} {}
+    : options_{std::move(options)},
+      handler_{std::move(handler)},
+      files_{std::make_shared<StateFiles>(options_)} {}
 
 // --- Startup and shutdown
 
 Result<void> SerfCore::load() {
-  auto loaded = files_.load();
+  auto loaded = files_->load();
   if (!loaded) return loaded.error();
   loaded_ = *std::move(loaded);
   return {};
@@ -58,8 +60,9 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   engine_ = &core.part<Engine>();
   loop_ = &loop;
   clock_ = std::make_shared<LoopClock>(loop.loop());
+  const auto on_read = std::bind_front(&StateFiles::record_read, files_);
   events_ = std::make_shared<SerfQueue>(config.event_queue_bytes, limits::events_merged_above,
-                                        SerfEventPolicy{clock_});
+                                        SerfEventPolicy{clock_, on_read});
   const StateFiles::Loaded loaded = std::exchange(loaded_, {});
   if (!loaded.warning.empty()) {
     log_file_problem(Fact::Level::warning, options_.snapshot_path, loaded.warning);
@@ -73,7 +76,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
                                                   core.on_handler_failure(loop));
     runner_->hold();
   }
-  files_.begin(loop.loop().body() != "virtual", [this](const Error& why) {
+  files_->begin(loop.loop().body() != "virtual", [this](const Error& why) {
     post([this, why] { log_file_problem(Fact::Level::error, why.field, why.detail); });
   });
   return machine_->node();
@@ -90,7 +93,7 @@ void SerfCore::close() {
 
 void SerfCore::finish() {
   if (runner_ != nullptr) runner_->stop(core_->handles_here());
-  files_.finish();
+  files_->finish();
 }
 
 // --- Between event-loop iterations
@@ -249,7 +252,7 @@ void SerfCore::on_state_changed(const StateChanged& change) {
 }
 
 void SerfCore::deliver_events() {
-  files_.append_snapshot(machine_->take_snapshot_lines());
+  files_->append_snapshot(machine_->take_snapshot_lines());
   clock_->update();
   bool any = false;
   while (auto event = machine_->poll_event()) {
@@ -289,7 +292,7 @@ void SerfCore::begin_key_order() {
   KeyList keys = engine_->session().keys().list();
   const auto changed = local ? Result<bool>{true} : preview_order(keys, order);
   if (changed && *changed) {
-    files_.write_keyring(keys, [this, local](const Result<void>& written) {
+    files_->write_keyring(keys, [this, local](const Result<void>& written) {
       post([this, local, written] {
         if (written && local) return end_key_order({});
         if (written)

@@ -139,7 +139,7 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   std::atomic<bool> name_in_use_ = false;
   std::atomic<bool> rejoining_ = false;
   StateFiles::Loaded loaded_;
-  StateFiles files_;
+  const std::shared_ptr<StateFiles> files_;  // shared with `events_`
 };
 
 }  // namespace gossipod::cluster

@@ -35,6 +35,11 @@ StateFiles::StateFiles(const serf::Options& options)
       keyring_writer_{keyring_writer_of(options)},
       snapshot_{.rejoin_after_leave = options.rejoin_after_leave} {}
 
+StateFiles::~StateFiles() {
+  finish();
+  if (has_late_lines_) ::fsync(file_.get());
+}
+
 bool StateFiles::open_file() {
   file_ = runtime::Fd{
       ::open(snapshot_path_.c_str(), O_RDWR | O_APPEND | O_CREAT | O_CLOEXEC, snapshot_mode)};
@@ -88,6 +93,24 @@ void StateFiles::begin(bool with_thread, std::function<void(const Error&)> on_fa
 void StateFiles::append_snapshot(const std::string& lines) {
   if (snapshot_path_.empty() || lines.empty()) return;
   Lock lock{mutex_};
+  queue_lines(lock, lines);
+}
+
+void StateFiles::record_read(const serf::Event& event) {
+  if (snapshot_path_.empty()) return;
+  const std::string line =
+      serf::Snapshot::seen_line(serf::Snapshot::Clock::event, serf::MessageKey::of_event(event));
+  Lock lock{mutex_};
+  if (!finishing_) return queue_lines(lock, line);
+  lock.unlock();
+  finish();
+  lock.lock();
+  // A successor may use the file by now, so it must not be compacted.
+  failing_ = failing_ || !append_to_file(line);
+  has_late_lines_ = true;
+}
+
+void StateFiles::queue_lines(Lock& lock, const std::string& lines) {
   snapshot_.replay(lines);
   bytes_ += lines.size();
   rewrite_ = rewrite_ || lines_.size() > waiting_bytes_max;

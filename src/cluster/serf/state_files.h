@@ -1,7 +1,8 @@
 // Writes the snapshot and the keyring on a separate thread, so that a slow disk delays no probe.
 // Pending data is bounded by the size of a snapshot.
 //
-// Threads: call load() first; finish() on any thread; the rest on the event loop's.
+// Threads: call load() first; record_read() and finish() on any thread; the rest on the event
+// loop's.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -31,7 +32,7 @@ class StateFiles {
   };
 
   explicit StateFiles(const serf::Options& options);
-  ~StateFiles() { finish(); }
+  ~StateFiles();
   StateFiles(const StateFiles&) = delete;
   StateFiles& operator=(const StateFiles&) = delete;
 
@@ -40,6 +41,8 @@ class StateFiles {
   // Without a thread, for virtual time, each call writes before it returns.
   void begin(bool with_thread, std::function<void(const Error&)> on_failure);
   void append_snapshot(const std::string& lines);
+  // Also works after finish(), because a stopped node still hands out its events.
+  void record_read(const serf::Event& event);
   // The primary key comes first. Call again only after `written`.
   void write_keyring(std::span<const std::vector<std::uint8_t>> keys, Written written);
   // Flushes everything to disk. Idempotent.
@@ -49,6 +52,7 @@ class StateFiles {
   using Lock = std::unique_lock<std::mutex>;
   static constexpr std::chrono::seconds retry_after{30};
 
+  void queue_lines(Lock& lock, const std::string& lines);
   void wake(Lock& lock);
   void run();
   void flush_keyring(Lock& lock);
@@ -76,6 +80,7 @@ class StateFiles {
   Written keyring_written_;  // set while a write is pending
   bool with_thread_ = false;
   bool finishing_ = false;
+  bool has_late_lines_ = false;  // appended after finish()
   std::mutex thread_mutex_;
   std::thread thread_;
 };

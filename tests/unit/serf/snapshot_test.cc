@@ -59,6 +59,7 @@ TEST_F(SerfSnapshot, ReadsTheSecondFormat) {
   compacted.replay(on_disk().text());
   for (const Snapshot& snapshot : {on_disk(), compacted}) {
     LoneMachine lone{{}, snapshot};
+    EXPECT_EQ(lone.machine.roster().find("db 1")->tags, (Tags{{"role", "db"}}));
     lone.mark_alive("b", 2);
     EXPECT_FALSE(lone.receive(UserEvent{2, "other"}));
     EXPECT_FALSE(lone.receive(UserEvent{4, "deploy", as_bytes("v1")}));
@@ -100,6 +101,7 @@ TEST_F(SerfSnapshot, EventsSentWhileCutOffHideNoneOfTheCluster) {
       EXPECT_TRUE(n(1).event("deploy", payload));
     }
     pass(2min);
+    events_of(3);
     start(3);
     start(3);
     loop->heal_all();
@@ -211,15 +213,79 @@ TEST_F(SerfSnapshot, AnEventThatIsBeingCoalescedIsReplayedAfterACrash) {
   for (const char* payload : {"1", "2"}) EXPECT_TRUE(n(1).event("deploy", payload, true));
   EXPECT_TRUE(n(1).event("later", "", false));
   pass(100ms);
+  EXPECT_EQ(user_events_of(3), Texts{"user later"});
   const std::string at_crash = read_file(path);
   n(3).stop();
   write_file(path, at_crash);
-  // A push-pull does not say which events may be coalesced.
-  for (const Texts& expected : {Texts{"user deploy 1", "user deploy 2"}, Texts{}}) {
+  for (const Texts& expected : {Texts{"user deploy 2"}, Texts{}}) {
     start(3);
     pass(1min);
     EXPECT_EQ(user_events_of(3), expected);
   }
+}
+
+TEST_F(SerfSnapshot, EventsThatWereNotReadAreReplayed) {
+  for (const bool crashes : {false, true}) {
+    nodes.clear();
+    options = {};
+    write_file(path, "");
+    start_three();
+    events_of(3);
+    for (const char* payload : {"1", "2", "3"}) EXPECT_TRUE(n(1).event("deploy", payload));
+    pass(1s);
+    EXPECT_EQ(text_of(n(3).next_event().value()), "user deploy 1");
+    const std::string at_crash = read_file(path);
+    n(3).stop();
+    EXPECT_EQ(text_of(n(3).next_event().value()), "user deploy 2");
+    if (crashes) write_file(path, at_crash);
+    start(3);
+    pass(1min);
+    EXPECT_EQ(user_events_of(3),
+              crashes ? (Texts{"user deploy 2", "user deploy 3"}) : Texts{"user deploy 3"});
+  }
+}
+
+TEST_F(SerfSnapshot, MembersThatWentDuringARestartAreReported) {
+  for (const bool leaves : {false, true}) {
+    nodes.clear();
+    options = {};
+    write_file(path, "");
+    start_three();
+    EXPECT_TRUE(n(2).set_tags({{"role", "web"}}));
+    pass(1s);
+    EXPECT_TRUE(n(3).leave_for_restart(20s));
+    EXPECT_TRUE(!leaves || n(2).leave(20s));
+    n(2).stop();
+    pass(5min);
+    start(3);
+    pass(10s);
+    EXPECT_EQ(events_of(3), (Texts{"member-join n3", "member-join n1",
+                                   leaves ? "member-leave n2" : "member-failed n2"}));
+    EXPECT_EQ(seen(3, 2).status, leaves ? Status::left : Status::failed);
+    EXPECT_EQ(seen(3, 2).tags, (Tags{{"role", "web"}}));
+  }
+}
+
+TEST_F(SerfSnapshot, AFailedMemberStaysListedAndIsNotReportedAgain) {
+  start_three();
+  const Tags tags{{"role", "web"}, {"any\ntext", "\xff \r"}};
+  EXPECT_TRUE(n(2).set_tags(tags));
+  pass(1s);
+  n(2).stop();
+  pass(5min);
+  for (int restart = 0; restart < 2; ++restart) {
+    n(3).stop();
+    write_file(path, on_disk().text());
+    start(3);
+    EXPECT_EQ(seen(3, 2).status, Status::failed);
+    EXPECT_EQ(seen(3, 2).tags, tags);
+    pass(1min);
+    EXPECT_EQ(events_of(3), (Texts{"member-join n3", "member-join n1"}));
+  }
+  options = {};
+  start(2);
+  pass(2min);
+  EXPECT_EQ(events_of(3), Texts{"member-join n2"});
 }
 
 TEST_F(SerfSnapshot, LeaveClearsTheMembersUnlessRejoinIsSet) {
@@ -243,7 +309,7 @@ TEST_F(SerfSnapshot, RejoinsAfterACrashAndReceivesMissedEvents) {
     start(3);
     pass(1s);
     EXPECT_EQ(seen(2, 3).status, Status::alive);
-    EXPECT_EQ(n(3).stats().events, 1U);
+    EXPECT_EQ(user_events_of(3), Texts{"user meanwhile"});
   }
 }
 
@@ -263,6 +329,7 @@ TEST_F(SerfSnapshot, RejoinsAfterALeaveForARestart) {
   start_three();
   EXPECT_TRUE(n(1).event("handled", ""));
   pass(1s);
+  events_of(3);
   EXPECT_TRUE(n(3).leave_for_restart(20s));
   EXPECT_EQ(seen(1, 3).status, Status::left);
   EXPECT_TRUE(n(1).event("missed", ""));
@@ -316,7 +383,9 @@ TEST_F(SerfSnapshot, ForceLeaveRemovesAMemberThatOnlyTheSnapshotLists) {
   EXPECT_EQ(n(3).snapshot_peers().size(), 1U);
   EXPECT_TRUE(n(3).node().remove("n2"));
   EXPECT_TRUE(n(3).snapshot_peers().empty());
-  EXPECT_FALSE(n(3).node().remove("n2"));
+  EXPECT_EQ(seen(3, 2).status, Status::left);
+  EXPECT_EQ(seen(3, 2).tags, Tags{});
+  EXPECT_FALSE(n(3).node().remove("n4"));
   n(3).stop();
   EXPECT_FALSE(on_disk().members.contains("n1"));
   EXPECT_FALSE(on_disk().members.contains("n2"));
