@@ -53,6 +53,22 @@ class Targets(HttpCase):
         wait_until(lambda: json.loads(a.read("t.json") or "0") == a.get("/sd/prometheus"),
                    "the same in the file")
 
+    def test_dead_members_stay_after_a_restart(self):
+        def dead():
+            response = a.call("GET", "/sd/prometheus?tag=role=web&state=dead")
+            return response.json() if response.status == 200 else None
+
+        a = self.agent("a", "-sd-port=1", "-snapshot=snapshot", "-blind-max=1ms")
+        self.stand_ins(a, {"b": {"role": "web", "metrics_port": "2"}}).fail("b", by="a")
+        before = wait_until(dead, "b's death")
+        self.assertEqual(ports(before), "b:2")
+        a.stop()
+        a.start()
+        wait_until(lambda: dead() == before, "the same target")
+        self.assertIn("has not responded since this agent restarted", a.ask("explain", "b").stdout)
+        a.ask("force-leave", "b")
+        wait_until(lambda: dead() == [], "its removal")
+
     def test_the_file_needs_no_http_is_replaced_atomically_and_survives_exit(self):
         with Agent("a", "-sd-file=sd/t.json", "-sd-port=1", files={"sd/t.json": "[]"}) as a:
             path = a.folder / "sd/t.json"

@@ -24,7 +24,8 @@ using WallTime = std::chrono::system_clock::time_point;
 
 struct MemberRecord : Member {
   bool leaving = false;
-  WallTime since{};  // when it entered this state
+  bool from_snapshot = false;  // it has not responded since the agent started
+  WallTime since{};            // when it entered this state
   std::string by{};
   std::string accuser{};
   Cause cause = Cause::unknown;

@@ -36,7 +36,14 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
               [this](const View& view) { on_view(view); }} {}
 
 void Dispatcher::take_notices() {
-  for (Notice& notice : notices_.take()) tracker_.on_notice(std::move(notice));
+  bool has_absent = false;
+  for (Notice& notice : notices_.take()) {
+    has_absent = has_absent || (notice.status == serf::Status::failed &&
+                                context_.directory.find(notice.member) == nullptr);
+    tracker_.on_notice(std::move(notice));
+  }
+  if (!has_absent) return;
+  for (const serf::Member& member : context_.node.members()) tracker_.add_absent(member);
 }
 
 void Dispatcher::on_event(const Event& event, EventLog::Time happened) {

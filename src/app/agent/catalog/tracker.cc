@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "serf/messages.h"
+
 namespace gossipod::app::agent {
 
 Tracker::Tracker(std::string self, const MemberMonitor& monitor, Directory& directory,
@@ -65,6 +67,7 @@ void Tracker::on_event(Event event) {
   } else {
     static_cast<Member&>(member) = event.member;
     const bool suspected = event.kind == Kind::suspect || event.kind == Kind::dead;
+    member.from_snapshot = false;
     member.since = now;
     member.by = event.by;
     member.cause = event.cause;
@@ -79,6 +82,20 @@ void Tracker::on_event(Event event) {
   directory_.put(std::move(member));
   on_event_(event, directory_.find(name));
   apply_status(name);
+}
+
+void Tracker::add_absent(const serf::Member& absent) {
+  if (status_of(absent.name) != serf::Status::failed || directory_.find(absent.name) != nullptr)
+    return;
+  MemberRecord member;
+  member.name = absent.name;
+  member.endpoint = absent.endpoint;
+  member.metadata = serf::encode_tags(absent.tags, serf::Options{}.protocol).value_or("");
+  member.state = MemberState::dead;
+  member.from_snapshot = true;
+  member.since = std::chrono::system_clock::now();
+  directory_.put(member);
+  on_change_("update", member);
 }
 
 serf::Status Tracker::status_of(std::string_view name) const {

@@ -29,6 +29,8 @@ class Tracker {
 
   void on_notice(Notice notice);
   void on_event(Event event);
+  // Adds a failed member that is known from the snapshot, and so has no SWIM event.
+  void add_absent(const serf::Member& absent);
 
  private:
   [[nodiscard]] serf::Status status_of(std::string_view name) const;

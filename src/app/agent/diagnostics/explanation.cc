@@ -94,6 +94,10 @@ std::string incident_text(const Incident& incident) {
 std::string state_sentence(const MemberRecord& member, const Incident& incident) {
   const std::string since = time_of_day(member.since) +
                             local_time(" %Z", std::chrono::system_clock::to_time_t(member.since));
+  if (member.from_snapshot && member.state == MemberState::dead) {
+    return fmt::format("{} failed before {}: it has not responded since this agent restarted.",
+                       member.name, since);
+  }
   std::string why = incident_text(incident);
   if (member.state != MemberState::alive) {
     if (why.empty() && !member.by.empty()) why = "reported by " + member.by;  // history was evicted
