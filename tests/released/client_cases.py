@@ -1,5 +1,6 @@
 """Client subcommands: flags, environment, exit codes and JSON output."""
 
+import json
 import signal
 import subprocess
 
@@ -58,7 +59,8 @@ class Clients(ReleasedCase):
         expect(answered("-node=a", "-relay-factor=1"),
                {"Acks": ["a"], "Responses": {"a": "hello\n"}})
         expect(answered("-no-ack"), {"Acks": None})
-        expect(query("-node=b"), {"Acks": None})
+        unknown = a.ask("query", "-format=json", "-timeout=500ms", "-node=b", "echo", check=False)
+        expect(json.loads(unknown.stdout), {"Acks": None})
 
     def test_join_force_leave_and_leave(self):
         a, b = self.agent("a"), self.agent("b")

@@ -1,9 +1,11 @@
 // `gossipod query`.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gossipod/serf/pattern.h>
 
 #include "app/client/invocation.h"
 #include "app/client/json_output.h"
+#include "app/client/recipients.h"
 #include "app/text/text.h"
 
 namespace gossipod::app::client {
@@ -30,7 +32,9 @@ Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
   return filters;
 }
 
-int show_replies(Client& client, const rpc::QueryRequest& request, bool json) {
+// Removes the members that reply from `silent`.
+int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
+                 std::set<std::string>& silent) {
   if (!json) print_line(fmt::format("Query '{}' dispatched", request.name));
   std::vector<std::string> acks;
   std::map<std::string, std::string> responses;
@@ -40,6 +44,7 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json) {
     if (!next) return fail("Error receiving replies", next.error());
     if (!*next) break;
     const rpc::QueryRecord& reply = **next;
+    silent.erase(reply.from);
     if (!json) print_line(reply_text(reply));
     if (reply.type == "ack") {
       acks.push_back(reply.from);
@@ -54,6 +59,16 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json) {
   if (request.acks) print_line(fmt::format("Total Acks: {}", acks.size()));
   print_line(fmt::format("Total Responses: {}", responses.size()));
   return 0;
+}
+
+int report_silent(const Invocation& invocation, const rpc::QueryRequest& request,
+                  std::set<std::string> silent) {
+  if (silent.empty()) return 0;
+  if (const auto now = invocation.call(rpc::MembersRequest{}, "Error getting members"))
+    remove_former_recipients(silent, request, now->members);
+  if (silent.empty()) return 0;
+  return fail(fmt::format("No reply from {}; see gossipod members",
+                          escaped(fmt::to_string(fmt::join(silent, ", ")))));
 }
 
 }  // namespace
@@ -94,9 +109,13 @@ int run_query(Invocation& invocation) {
   auto client = invocation.connect();
   if (!client) return 1;
   client->catch_interrupt();
+  const auto known = client->call(rpc::MembersRequest{});
+  if (!known) return fail("Error sending query", known.error());
+  std::set<std::string> silent = expected_recipients(request, known->members);
   if (const auto sent = client->call(request); !sent)
     return fail("Error sending query", sent.error());
-  return show_replies(*client, request, invocation.wants_json());
+  const int code = show_replies(*client, request, invocation.wants_json(), silent);
+  return code != 0 ? code : report_silent(invocation, request, std::move(silent));
 }
 
 }  // namespace gossipod::app::client

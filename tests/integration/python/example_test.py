@@ -133,8 +133,9 @@ def test_the_fleet_member() -> None:
     command = os.environ["GOSSIPOD_COMMAND"]
     seed, rpc, address = (steady_ports.reserved() for _ in range(3))
 
-    def ask(what: str, *words: str) -> str:
-        return subprocess.check_output([command, what, "-rpc-addr", rpc, *words], text=True)
+    def ask(what: str, *words: str, check: bool = True) -> str:
+        return subprocess.run([command, what, "-rpc-addr", rpc, *words], text=True,
+                              stdout=subprocess.PIPE, check=check).stdout
 
     argv = [command, "agent", "-node", "a", "-bind", seed, "-rpc-addr", rpc]
     with closing(harness.Process(argv, "a")) as agent:
@@ -144,7 +145,8 @@ def test_the_fleet_member() -> None:
             anna.wait(lambda line: line == "member 'a' alive", "it joins")
 
             def answers() -> bool:
-                answer = ask("query", "-format=json", "-timeout=500ms", "owner", "customer 17")
+                answer = ask("query", "-format=json", "-timeout=500ms", "owner", "customer 17",
+                             check=False)  # a loaded machine may miss the timeout
                 return bool(json.loads(answer)["Responses"] == {"anna": "anna"})
 
             harness.until(answers, "it answers", anna, agent)
