@@ -26,6 +26,12 @@ class Reads(HttpCase):
         self.assertEqual(a.get("/v1/stats")["body"], own["body"])
         self.wait_for_equal(lambda: a.get("/v1/stats")["stats"]["members_alive"], 1)
 
+    def test_encryption_is_on_only_if_it_is_required(self):
+        key = "-encrypt=q6urq6urq6urq6urq6urq6urq6urq6urq6urq6urq6s="
+        for flags, shown in (([], "off"), ([key], "on"),
+                             ([key, "-verify-incoming=false", "-require-key=false"], "optional")):
+            self.assertEqual(self.agent("a", *flags).get("/v1/self")["encryption"], shown)
+
     def test_members_are_filtered(self):
         a = self.agent("a")
         others = self.stand_ins(a, {"e": {}, "d": {"role": "web"}, "c": {"role": "db", "k": "x=y"},

@@ -37,7 +37,8 @@ class StandIn(ThreadingHTTPServer):
         self.members = {each["name"]: each for each in map(member, range(1, size + 1))}
         self.about = {"name": "web-1", "addr": "10.0.0.1:7946", "version": "1.0.0", "body": "asio",
                       "health_score": 0, "blind": False, "label": "prod", "t": START,
-                      "started": START - 180, "writable": True, "encrypted": True}
+                      "started": START - 180, "writable": True, "encrypted": True,
+                      "encryption": "on"}
         self.stats = {"health_score": 0, "late_turns": 0, "primary_key_seals": 2 ** 30}
         self.keys = {"keys": [], "nodes": size, "silent": [], "errors": {}}
         self.services = []

@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -40,6 +41,9 @@ struct Call {
 // valid values. In that case, sends an error response and returns false.
 using TakeParameter = std::function<std::string(const std::string& name, const std::string& value)>;
 [[nodiscard]] bool read_query(const Call& call, const TakeParameter& take);
+// The value of a route's only parameter, false by default. Sends an error response if it is
+// invalid.
+[[nodiscard]] std::optional<bool> query_flag(const Call& call, const std::string& name);
 // Takes member counts from the directory: SWIM drops dead members in a minute, Serf after a day.
 [[nodiscard]] Stats current_stats(const Context& context);
 

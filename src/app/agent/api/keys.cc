@@ -121,10 +121,8 @@ void put_primary_key(const Call& call) {
 }
 
 void delete_key(const Call& call) {
-  const std::string force = call.query.empty() ? "false" : call.query.back().second;
-  if (force != "true" && force != "false")
-    return call.reply(http::problem(400, "bad_query", "force must be true or false", "force"));
-  KeyJob{call.context, call.reply}.change_by_id(KeyAction::remove, call.name, force == "true");
+  if (const auto force = query_flag(call, "force"))
+    KeyJob{call.context, call.reply}.change_by_id(KeyAction::remove, call.name, *force);
 }
 
 }  // namespace gossipod::app::agent::api

@@ -11,6 +11,7 @@
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/targets.h"
+#include "app/agent/config/admission.h"
 #include "app/text/text.h"
 #include "base/option_table.h"
 
@@ -79,6 +80,12 @@ std::optional<Parameters> parameters_of(const Call& call) {
   return parameters;
 }
 
+const char* encryption_text(const Config& config) {
+  const bool has_tls = config.packet_transport == PacketTransport::tls;
+  if (encrypts_everything(config)) return has_tls ? "tls" : "on";
+  return has_tls || !config.keys.empty() ? "optional" : "off";
+}
+
 }  // namespace
 
 bool read_query(const Call& call, const TakeParameter& take) {
@@ -89,6 +96,13 @@ bool read_query(const Call& call, const TakeParameter& take) {
     call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, expected), name));
     return false;
   });
+}
+
+std::optional<bool> query_flag(const Call& call, const std::string& name) {
+  const std::string value = call.query.empty() ? "false" : call.query.back().second;
+  if (value == "true" || value == "false") return value == "true";
+  call.reply(http::problem(400, "bad_query", name + " must be true or false", name));
+  return std::nullopt;
 }
 
 http::Response isolated_problem() {
@@ -110,6 +124,7 @@ void get_self(const Call& call) {
   json["leaving"] = context.leaving.load();
   json["label"] = context.config.label;
   json["encrypted"] = !context.config.keys.empty();
+  json["encryption"] = encryption_text(context.config);
   json["packet_transport"] = options::find("packet_transport")->show(context.config);
   json["replicates_state"] = context.config.state;
   json["writable"] = !call.request.peer || !context.settings.http_token_file.empty();

@@ -35,9 +35,8 @@ class ReachStream final : public http::Stream {
 }  // namespace
 
 void delete_member(const Call& call) {
-  const std::string prune = call.query.empty() ? "false" : call.query.back().second;
-  if (prune != "true" && prune != "false")
-    return call.reply(http::problem(400, "bad_query", "prune must be true or false", "prune"));
+  const auto prune = query_flag(call, "prune");
+  if (!prune) return;
   if (call.context.directory.find(call.name) == nullptr &&
       !call.context.node.snapshot_peers().contains(call.name))
     return call.reply(problem_of(unknown_member(call.name)));
@@ -46,8 +45,7 @@ void delete_member(const Call& call) {
   call.context.on_agent([&log = call.context.log, name = call.name] {
     log.info("agent.http: Force leaving node: " + name);
   });
-  SerfAsync::force_leave(call.context.node, call.name, prune == "true", {},
-                         answer_with(call, {204}));
+  SerfAsync::force_leave(call.context.node, call.name, *prune, {}, answer_with(call, {204}));
 }
 
 void post_join(const Call& call) {

@@ -52,7 +52,7 @@ export class AgentPanel {
     fill(byId('agent-props'), ...props({
       version: `${self.version} on ${self.body}`,
       uptime: duration(self.t - self.started),
-      encryption: self.packet_transport === 'tls' ? 'TLS' : self.encrypted ? 'on' : 'off',
+      encryption: self.encryption,
       'encryptions with this key':
         self.encrypted ? share + (uses >= KEY_USES_MAX ? ': rotate the key' : '') : '',
     }));

@@ -14,7 +14,7 @@
  *   history: {t: number, kind: string, text: string}[]}} Detail
  * @typedef {{name: string, addr: string, version: string, body: string, health_score: number,
  *   blind: boolean, label: ?string, t: number, started: number, writable: boolean,
- *   encrypted: boolean, packet_transport?: string, replicates_state?: boolean}} Self
+ *   encrypted: boolean, encryption: string, replicates_state?: boolean}} Self
  * @typedef {{t: number, stats: Record<string, number>}} Stats
  * @typedef {{name: string, node: string, address: string, port: ?number,
  *   health: string, tags: string[]}} Instance
