@@ -1,8 +1,5 @@
 #include "app/net/local_peers.h"
 
-#include <linux/inet_diag.h>
-#include <linux/netlink.h>
-#include <linux/sock_diag.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
@@ -14,6 +11,7 @@
 #include <limits>
 
 #include "app/net/socket_address.h"
+#include "app/net/socket_diagnostics.h"
 
 namespace gossipod::app {
 namespace {
@@ -37,15 +35,7 @@ std::optional<inet_diag_msg> find_peer_socket(int diagnostics, const SocketAddre
   const auto from = peer.endpoint();
   const auto to = own.endpoint();
   if (!from || !to) return std::nullopt;
-  struct {
-    nlmsghdr header;
-    inet_diag_req_v2 body;
-  } request{};
-  request.header.nlmsg_len = sizeof request;
-  request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
-  request.header.nlmsg_flags = NLM_F_REQUEST;
-  request.body.sdiag_family = from->is_v4() ? AF_INET : AF_INET6;
-  request.body.sdiag_protocol = IPPROTO_TCP;
+  TcpSocketRequest request = tcp_socket_request(from->is_v4() ? AF_INET : AF_INET6);
   inet_diag_sockid& id = request.body.id;
   id.idiag_sport = htons(from->port);
   id.idiag_dport = htons(to->port);

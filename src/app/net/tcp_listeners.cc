@@ -1,8 +1,5 @@
 #include "app/net/tcp_listeners.h"
 
-#include <linux/inet_diag.h>
-#include <linux/netlink.h>
-#include <linux/sock_diag.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sys/socket.h>
@@ -11,6 +8,7 @@
 #include <array>
 #include <cstring>
 
+#include "app/net/socket_diagnostics.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
@@ -18,15 +16,8 @@ namespace {
 
 // Appends the listening TCP sockets of one address family; see sock_diag(7).
 bool read_listeners(int socket, std::uint8_t family, std::vector<TcpListener>& all) {
-  struct {
-    nlmsghdr header;
-    inet_diag_req_v2 body;
-  } request{};
-  request.header.nlmsg_len = sizeof request;
-  request.header.nlmsg_type = SOCK_DIAG_BY_FAMILY;
-  request.header.nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP;
-  request.body.sdiag_family = family;
-  request.body.sdiag_protocol = IPPROTO_TCP;
+  TcpSocketRequest request = tcp_socket_request(family);
+  request.header.nlmsg_flags |= NLM_F_DUMP;
   request.body.idiag_states = 1U << TCP_LISTEN;
   if (send(socket, &request, sizeof request, 0) < 0) return false;
   for (std::array<char, 8192> bytes{};;) {
