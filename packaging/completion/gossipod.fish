@@ -220,7 +220,7 @@ complete -c gossipod -n '__fish_seen_subcommand_from agent' -o config-file -r -F
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o config-dir -r -F -d 'Read each .json file in this folder, in name order. Repeatable'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o validate -d 'Check the settings, print their effective values as JSON, and exit'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o node -x -d 'Member name, unique in the cluster; the host name if not set'
-complete -c gossipod -n '__fish_seen_subcommand_from agent' -o bind -x -d 'Gossip address, UDP and TCP; the port defaults to 7946 (default: 0.0.0.0)'
+complete -c gossipod -n '__fish_seen_subcommand_from agent' -o bind -x -d 'Gossip address, UDP and TCP; the port defaults to that of bind (default: 0.0.0.0)'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o advertise -x -d 'Address that other members connect to, if it is not the bound one; the port defaults to 7946'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o join -x -d 'Seeds to join at startup: HOST[:PORT], dnssrv+SERVICE, file:PATH or exec:COMMAND. The agent exits if none answers; its own address counts as an answer. Repeatable'
 complete -c gossipod -n '__fish_seen_subcommand_from agent' -o retry-join -x -d 'Seeds to retry until one answers. Repeatable'

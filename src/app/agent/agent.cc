@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <csignal>
 #include <utility>
 
@@ -160,7 +161,7 @@ void Agent::start_joining() {
     if (phase_ != Phase::running) return;
     if (!report) {
       console_.error("Failed to join " + to_string(report.error()));
-      return finish(1);
+      return give_up_joining(report.error());
     }
     console_.detail(
         fmt::format("Join completed. Synced with {} initial agents", report->contacted()));
@@ -172,7 +173,8 @@ void Agent::start_joining() {
 void Agent::start_retry_join(const std::optional<JoinReport>& start_join) {
   const auto on_settled = [this] { discovery_.on_progress(JoinProgress::seeds_settled); };
   if (start_join && Joiner::reached_peer(*start_join)) on_settled();
-  Joiner::Retries retries{settings_.retry_join, on_settled, [this] { finish(1); }};
+  Joiner::Retries retries{settings_.retry_join, on_settled,
+                          std::bind_front(&Agent::give_up_joining, this)};
   if (retries.seeds.empty() && start_join && !Joiner::reached_peer(*start_join)) {
     retries.seeds = settings_.start_join;
     retries.first = start_join;
@@ -182,6 +184,13 @@ void Agent::start_retry_join(const std::optional<JoinReport>& start_join) {
   scripts_.on_started();
   log_released_ = true;
   console_.release_log();
+}
+
+// A seed on this host admits a loopback agent before the agent learns of the other hosts.
+void Agent::give_up_joining(const Error& why) {
+  if (why.code != Errc::invalid_config) return finish(1);
+  exit_code_ = 1;
+  leave_cluster(true, [this](const Result<void>&) { finish(1); });
 }
 
 // --- Events
@@ -201,6 +210,7 @@ bool Agent::take_event() {
   if (!event) return false;
   if (event->kind == serf::Event::Kind::name_lost) {
     log_.warn("serf: minority in name conflict resolution, quiting");  // as Serf spells it
+    exit_code_ = 1;
     shut_down();
     return true;
   }
@@ -282,7 +292,8 @@ void Agent::on_signal(const signalfd_siginfo& signal) {
 }
 
 void Agent::on_stop_signal(bool graceful) {
-  if (scripts_.stores_events()) scripts_.suspend();  // the waiting events run after the restart
+  // The waiting events run after the restart. Without a snapshot, the agent may not return.
+  if (settings_.has_snapshot() && scripts_.stores_events()) scripts_.suspend();
   if (stop_requests_.on_signal() == StopRequests::Kind::force || !graceful) return finish(1);
   if (phase_ != Phase::running) return;
   console_.say("Gracefully shutting down agent...");
@@ -362,7 +373,7 @@ void Agent::drain() {
   call_after(drain_timer_, settings_.script_stop_timeout, [this] { finish(0); });
 }
 
-// The node has stopped. Its snapshot counts the events that it still holds as delivered.
+// The node has stopped. The events that it still holds may be known to no other member.
 void Agent::abandon_scripts() {
   scripts_.suspend();
   while (const auto event = node_.next_event()) scripts_.on_event(*event);
@@ -373,7 +384,7 @@ void Agent::finish(int exit_code) {
   if (phase_ == Phase::finished) return;
   if (phase_ < Phase::draining) stop_node();
   phase_ = Phase::finished;
-  exit_code_ = exit_code;
+  exit_code_ = std::max(exit_code_, exit_code);
   abandon_scripts();
   telemetry_.flush();
   asio::post(io_, [this] {  // after the node's last log lines

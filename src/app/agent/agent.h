@@ -55,6 +55,7 @@ class Agent {
   void print_banner(const std::string& rpc_address, const ServiceDiscovery::Addresses& others);
   void start_joining();
   void start_retry_join(const std::optional<JoinReport>& start_join);
+  void give_up_joining(const Error& why);
 
   void watch_events();
   bool take_event();

@@ -47,7 +47,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
     for (const std::string& note : settings->notes) print_error(escaped(note));
   }
   if (!problems.empty()) return problems.error();
-  const MaintenanceFile maintenance_file{*settings, setup->config.bind.port};
+  const MaintenanceFile maintenance_file{*settings};
   auto maintenance = maintenance_file.read();
   if (!maintenance) return maintenance.error();
   serf::Options options = setup->options;

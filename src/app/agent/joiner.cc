@@ -166,11 +166,11 @@ void Joiner::on_attempt(const Result<JoinReport>& report) {
   }
   if (!report && report.error().code == Errc::invalid_config) {  // no retry can succeed
     log_.error("agent: cannot join, exiting: " + to_string(report.error()));
-    return retries_.on_give_up();
+    return retries_.on_give_up(report.error());
   }
   if (!self_answered_ && ++attempts_ == settings_.retry_max_attempts) {
     log_.error("agent: maximum retry join attempts made, exiting");
-    return retries_.on_give_up();
+    return retries_.on_give_up(report.error());
   }
   log_.warn(fmt::format("agent: Join failed: {}, retrying in {}",
                         report ? seed_failures(*report) : to_string(report.error()),

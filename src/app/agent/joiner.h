@@ -28,7 +28,7 @@ class Joiner {
   struct Retries {
     std::vector<std::string> seeds;    // lists are read again each time
     std::function<void()> on_settled;  // see JoinProgress::seeds_settled
-    std::function<void()> on_give_up;
+    std::function<void(const Error&)> on_give_up;
     std::optional<JoinReport> first{};  // if the first attempt has already been made
   };
 

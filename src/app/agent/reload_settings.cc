@@ -75,7 +75,7 @@ void check_state_files(const Settings& fresh, const Settings& running, const Nod
   }
   if (fresh.tags_file == running.tags_file && can_read_again(fresh.tags_file))
     problems.check(check_tags_file(fresh, setup.options.protocol));
-  problems.check(MaintenanceFile{fresh, setup.config.bind.port}.read());
+  problems.check(MaintenanceFile{fresh}.read());
 }
 
 // Checks as much as a start would, apart from what the running agent has proved.

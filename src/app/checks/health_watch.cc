@@ -31,7 +31,7 @@ HealthWatch::HealthWatch(CheckLoop& loop, CheckDefinition check, const Options& 
       thresholds_{check_, options.initial},
       interval_{std::min(options.startup_interval.value_or(check_.interval), check_.interval)},
       wait_{loop.poller()} {
-  schedule(Poller::after(options.first_delay));
+  schedule(Poller::now());
 }
 
 HealthWatch::~HealthWatch() { loop_.release(this); }

@@ -22,7 +22,6 @@ class HealthWatch {
  public:
   struct Options {
     ServiceHealth initial = ServiceHealth::starting;
-    Duration first_delay{};
     // Until the first pass, the time between checks grows from this to the check's interval.
     std::optional<Duration> startup_interval{};
   };

@@ -51,9 +51,12 @@ std::string with_plain_host(std::string address) {
   return address;
 }
 
+Result<HostPort> split_address(const std::string& address) {
+  return parse_host_port(address.rfind(':') == 0 ? "0.0.0.0" + address : with_plain_host(address));
+}
+
 Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port) {
-  const auto parts =
-      parse_host_port(address.rfind(':') == 0 ? "0.0.0.0" + address : with_plain_host(address));
+  const auto parts = split_address(address);
   if (!parts) return parts.error();
   if (!parts->name.empty())
     return Error{Errc::invalid_address, address, "expected host:port, without a /"};

@@ -24,7 +24,9 @@ namespace gossipod::app {
 // of an IPv6 address that is not link-local.
 [[nodiscard]] std::string with_plain_host(std::string address);
 
-// "host", "host:port", "[v6]:port" or ":port". As in Go, IPv4 is preferred, except for "[host]".
+// "host", "host:port", "[v6]:port" or ":port".
+[[nodiscard]] Result<HostPort> split_address(const std::string& address);
+// The same forms. As in Go, IPv4 is preferred, except for "[host]".
 [[nodiscard]] Result<Endpoint> resolve(const std::string& address, std::uint16_t default_port);
 
 struct Interface {

@@ -1,15 +1,17 @@
 #include "app/os/state_folder.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
+#include <cerrno>
 #include <cstdlib>
+#include <filesystem>
 
 #include "app/services/service_tag.h"
 #include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
-namespace {
 
 std::string state_folder() {
   const auto variable = [](const char* name) {
@@ -24,13 +26,26 @@ std::string state_folder() {
   return home.empty() ? "" : fmt::format("{}/.local/state/gossipod", home);
 }
 
-}  // namespace
-
-std::string state_folder_file(std::string_view kind, const std::string& name, std::uint16_t port) {
+std::string state_folder_file(std::string_view kind, const std::string& name, std::uint16_t port,
+                              std::string_view extension) {
   const std::string folder = state_folder();
   if (folder.empty()) return {};
-  return fmt::format("{}/{}-{}-{}.json", folder, kind, is_service_name(name) ? name : digest(name),
-                     port);
+  return fmt::format("{}/{}-{}-{}{}", folder, kind, is_service_name(name) ? name : digest(name),
+                     port, extension);
+}
+
+bool can_create(const std::string& path) {
+  for (auto folder = std::filesystem::path{path}.parent_path(); folder.has_relative_path();
+       folder = folder.parent_path()) {
+    if (access((folder / ".").c_str(), W_OK) == 0) return true;
+    if (errno != ENOENT) break;
+  }
+  return false;
+}
+
+void create_folder_of(const std::string& path) {
+  std::error_code ignored;
+  std::filesystem::create_directories(std::filesystem::path{path}.parent_path(), ignored);
 }
 
 }  // namespace gossipod::app

@@ -60,10 +60,6 @@ class FleetMember final : public RunMember {
   Gossipod& node() override { return serf_.node(); }
   Result<void> leave() override { return serf_.leave(std::chrono::seconds{15}); }
 
-  [[nodiscard]] HealthWatch::Options watch_options(
-      const CheckDefinition& /*check*/) const override {
-    return {.startup_interval = std::chrono::milliseconds{50}};
-  }
   void on_check(ServiceHealth health, const CheckResult& result) override {
     // Print without the lock, so that a full pipe cannot delay a withdrawal.
     const Report report = update(health);
@@ -183,17 +179,14 @@ class FleetMember final : public RunMember {
 Result<agent::MemberKeys> fleet_keys(const RunContext& context, const FleetOptions& fleet) {
   const Config& config = context.options.node.config;
   auto member = agent::member_keys(
-      config.keys, {fleet.keyring_file, "keyring_file (--keyring-file)",
-                    state_folder_file("keys", fleet.lasting_name, config.bind.port)});
+      config.keys,
+      {fleet.keyring_file, "keyring_file (--keyring-file)",
+       state_folder_file("keys", fleet.lasting_name, config.bind.port), "a given key"});
   if (!member) {
     return Error{member.error().code, fleet.keyring_file.empty() ? "" : "--keyring-file",
                  to_string(member.error())};
   }
-  if (!member->overriding_file.empty() && !context.options.node.json) {
-    print_error("a given key is ignored, because " + escaped(member->overriding_file) +
-                " does not contain it. That is normal after a key rotation; to use this key "
-                "instead, delete the file");
-  }
+  if (!member->notice.empty() && !context.options.node.json) print_error(escaped(member->notice));
   return member;
 }
 

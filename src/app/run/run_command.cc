@@ -31,6 +31,7 @@ namespace {
 
 constexpr Duration failure_timeout = std::chrono::seconds{5};
 constexpr std::chrono::seconds first_join_timeout{2};
+constexpr std::chrono::milliseconds startup_check_interval{50};
 
 std::unique_ptr<Presenter> make_quiet_presenter(const NodeOptions& options) {
   if (options.json) return std::make_unique<JsonLines>();
@@ -67,7 +68,8 @@ class Membership {
       seeds_.emplace(given.seeds, join_from_feed(node, presenter, output, give_up), &node);
     }
     if (const auto& check = options.check) {
-      health_.emplace(checks_, *check, member.watch_options(*check),
+      health_.emplace(checks_, *check,
+                      HealthWatch::Options{.startup_interval = startup_check_interval},
                       std::bind_front(&Membership::on_check, this));
       check_thread_.emplace(checks_.poller());
     }

@@ -35,7 +35,6 @@ class RunMember {
   [[nodiscard]] virtual Gossipod& node() = 0;
   virtual Result<void> leave() = 0;
 
-  [[nodiscard]] virtual HealthWatch::Options watch_options(const CheckDefinition& check) const = 0;
   virtual void on_check(ServiceHealth health, const CheckResult& result) = 0;
   // The service is about to get a signal that may or may not stop it.
   virtual void on_signal() {}

@@ -133,7 +133,9 @@ setting("advertise", "advertise",
          ["203.0.113.7:", "203.0.113.7:0"]),
         (BAD_ADDRESS, ["[fe80::1]", "224.0.0.1"]), (LENIENT, ["2001:db8::7"]),
         (FAIL, [":7946", "missing.test", "None"]))
-flags(START, "-bind 0.0.0.0:8000 -advertise 10.9.0.1", "-bind 10.9.0.1:0 -advertise 203.0.113.7",
+flags(Expected(True, True, "Advertising a host without a port", {"Address": "10.9.0.1:8000"}),
+      "-bind 0.0.0.0:8000 -advertise 10.9.0.1")
+flags(START, "-bind 10.9.0.1:0 -advertise 203.0.113.7",
       "-bind :8000 -advertise 10.9.0.1:8000", "-bind [::]:8000 -advertise 10.9.0.1:8000")
 flags(reachable_at("127.0.0.1:8000"), "-bind 127.0.0.1:8000 -advertise 0.0.0.0:8000")
 setting("interface", "iface", (START, ["", "eth0", "lo"]), (FAIL, ["ETH0", "eth9", "bare0"]))

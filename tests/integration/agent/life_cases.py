@@ -57,7 +57,7 @@ class Life(unittest.TestCase):
             twin.wait_for_line(f"Join failed: .*{a.address} has that name")
             b.ask("join", twin.address, check=False)
             twin.wait_for_line("minority in name conflict resolution")
-            self.assertEqual(twin.wait(), 0)
+            self.assertEqual(twin.wait(), 1)
             self.assertIsNone(a.process.poll())
 
     def test_a_failed_start_join_exits(self):

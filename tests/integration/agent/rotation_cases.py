@@ -2,6 +2,7 @@
 
 import json
 import os
+import shutil
 import signal
 import subprocess
 import tempfile
@@ -15,6 +16,7 @@ from support.paths import ROOT
 from support.waiting import wait_until
 
 OLD, NEW, THIRD = KEYS
+OTHER = "q6urq6urq6urq6urq6urqw=="  # GOSSIPOD_KEY would read THIRD as hex
 
 
 def rotate(agent, old=OLD, new=NEW):
@@ -24,7 +26,7 @@ def rotate(agent, old=OLD, new=NEW):
 
 def keys_of(agent):
     listed = agent.ask("keys", "-list").stdout
-    return [key for key in KEYS if key in listed]
+    return [key for key in (*KEYS, OTHER) if key in listed]
 
 
 def restart(agent, *flags):
@@ -72,6 +74,48 @@ class StoredKeys(unittest.TestCase):
                 restart(a, flag)
                 self.assertEqual(keys_of(a), [NEW])
 
+    def test_a_new_name_port_or_snapshot_undoes_no_rotation(self):
+        for first in ([], ["-snapshot=old/snapshot"]):
+            with Agent("a", *first, env={"GOSSIPOD_KEY": OLD}, files={"old/file": ""}) as a:
+                rotate(a)
+                a.name, a.address = "b", free_address()
+                restart(a, "-snapshot=snapshot")
+                self.assertEqual(keys_of(a), [NEW])
+                shutil.rmtree(a.folder / "old")
+                restart(a)
+                rotate(a, NEW, THIRD)
+                a.name = "c"
+                restart(a, "-snapshot=/dev/null")
+                self.assertEqual(keys_of(a), [THIRD])
+
+    def test_a_rotation_of_other_keys_on_the_host_does_not_count(self):
+        with Agent("a", "-encrypt", OLD) as a:
+            rotate(a)
+            with Agent("b", "-encrypt", THIRD, env=a.env) as b:
+                self.assertEqual(keys_of(b), [THIRD])
+
+    def test_a_keyring_file_counts_until_a_key_is_new(self):
+        with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OLD}) as a:
+            rotate(a)
+            self.assertEqual(a.read("ring.held"), (ROOT / "tests/released/held.1").read_text())
+            for configured, used in ((OLD, NEW), (OTHER, OTHER), (OLD, NEW), (OTHER, OTHER)):
+                a.env["GOSSIPOD_KEY"] = configured
+                restart(a)
+                self.assertEqual(keys_of(a), [used])
+            self.assertIn("'ring' is ignored, because it has never held", a.output())
+            rotate(a, OTHER, OLD)
+            restart(a)
+            self.assertEqual(keys_of(a), [OLD])
+
+    def test_a_keyring_file_from_an_earlier_release_keeps_its_rotation(self):
+        with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OLD},
+                   files={"ring": [NEW]}) as a:
+            restart(a)
+            self.assertEqual(keys_of(a), [NEW])
+            a.env["GOSSIPOD_KEY"] = OTHER
+            restart(a)
+            self.assertEqual(keys_of(a), [OTHER])
+
     def test_format_1_opens_and_a_damaged_file_stops_the_start(self):
         stored = (ROOT / "tests/released/keys.1").read_text()
         with Agent("a", "-encrypt", OLD, "-snapshot=s", files={"s.keys": stored}) as a:
@@ -117,33 +161,32 @@ class AbsentMembers(unittest.TestCase):
         self.assertEqual(done.returncode, 1)
         self.assertRegex(done.stderr, "could not return afterwards: bert.*-force")
 
-    def test_use_and_remove_name_a_failed_member(self):
-        with (Agent("a", "-encrypt", OLD, "-profile=local", "-snapshot=snapshot") as a,
-              Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address) as bert):
+    def with_failed_member(self, *flags):
+        a = self.enterContext(Agent("a", "-encrypt", OLD, "-profile=local", *flags))
+        with Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address):
             a.wait_for_status("bert")
-            bert.stop(signal.SIGKILL)
-            a.wait_for_status("bert", "failed")
-            a.ask("keys", "-install", NEW)
-            self.assert_refused(a, "-use", NEW)
-            self.assert_refused(a, "-remove", NEW)
-            self.assertRegex(a.ask("keys", "-list").stdout, f"{OLD}.*primary on 1")
-            a.stop()
-            a.start()  # now only the snapshot lists bert
-            self.assert_refused(a, "-use", NEW)
-            a.ask("keys", "-force", "-remove", NEW)
-            a.ask("force-leave", "bert")
-            rotate(a)
+        a.wait_for_status("bert", "failed")
+        return a
+
+    def test_use_and_remove_name_a_failed_member(self):
+        a = self.with_failed_member("-snapshot=snapshot")
+        a.ask("keys", "-install", NEW)
+        self.assert_refused(a, "-use", NEW)
+        self.assert_refused(a, "-remove", NEW)
+        self.assertRegex(a.ask("keys", "-list").stdout, f"{OLD}.*primary on 1")
+        a.stop()
+        a.start()  # now the snapshot supplies bert
+        self.assert_refused(a, "-use", NEW)
+        a.ask("keys", "-force", "-remove", NEW)
+        a.ask("force-leave", "bert")
+        rotate(a)
 
     def test_a_later_member_names_a_failed_one_too(self):
-        with (Agent("a", "-encrypt", OLD, "-profile=local", "-gossip-to-the-dead=0s") as a,
-              Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address) as bert):
-            a.wait_for_status("bert")
-            bert.stop(signal.SIGKILL)
-            a.wait_for_status("bert", "failed")
-            with Agent("c", "-encrypt", OLD, "-profile=local", "-join", a.address) as c:
-                self.assertNotIn("bert", c.members())
-                c.ask("keys", "-install", NEW)
-                self.assert_refused(c, "-use", NEW)
+        a = self.with_failed_member("-gossip-to-the-dead=0s")
+        with Agent("c", "-encrypt", OLD, "-profile=local", "-join", a.address) as c:
+            self.assertNotIn("bert", c.members())
+            c.ask("keys", "-install", NEW)
+            self.assert_refused(c, "-use", NEW)
 
     def test_a_key_stays_while_it_is_one_members_primary_key(self):
         with (Agent("a", env={"GOSSIPOD_KEY": f"{NEW} {OLD}"}) as a,

@@ -96,6 +96,9 @@ class Scripts(unittest.TestCase):
 
     def test_shutdown_kills_scripts_after_the_timeout(self):
         with with_scripts(f"user=echo $$ > pid; {GATE}", script_stop_timeout="1ms") as a:
+            a.stop()
+            a.env.update(HOME="", XDG_STATE_HOME="", STATE_DIRECTORY="")  # nothing is stored
+            a.start()
             send(a, "1", "2")
             pid = written(a, "pid")
             self.assertEqual(a.stop(), 0)

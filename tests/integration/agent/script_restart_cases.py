@@ -1,4 +1,4 @@
-"""Events that wait for their handlers when an agent with a snapshot stops."""
+"""Events that wait for their handlers when an agent stops."""
 
 import signal
 import unittest
@@ -17,8 +17,8 @@ JOURNAL = "snap.handlers"
 class ScriptRestart(unittest.TestCase):
     def backlog(self, **config):
         """Returns an agent whose slow handler runs event 1, while 2 to 5 wait for it."""
-        a = self.enterContext(with_scripts(SLOW, QUICK, "user:5=true", snapshot_path="snap",
-                                           **config))
+        a = self.enterContext(with_scripts(SLOW, QUICK, "user:5=true",
+                                           **{"snapshot_path": "snap", **config}))
         send(a, *"12345")
         written(a, "slow")
         wait_for_lines(a, "quick", 5)
@@ -54,6 +54,12 @@ class ScriptRestart(unittest.TestCase):
                 a.stop(number)
                 self.check_restart(a)
                 self.assertIn("done' was interrupted during 'user:1'", a.output())
+
+    def test_an_agent_without_a_snapshot_stores_them_too(self):
+        for number in (signal.SIGKILL, signal.SIGTERM):
+            a = self.backlog(snapshot_path="", script_stop_timeout="1ms")
+            a.stop(number)
+            self.check_restart(a)
 
     def test_a_crash_ends_the_running_handler(self):
         a = self.enterContext(with_scripts(f"user=echo $$ > pid; {GATE}"))

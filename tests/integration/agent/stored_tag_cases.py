@@ -1,5 +1,6 @@
-"""Tags that clients have changed, across restarts with a snapshot."""
+"""Tags that clients have changed, across restarts."""
 
+import json
 import signal
 import unittest
 
@@ -35,3 +36,20 @@ class StoredTags(unittest.TestCase):
             with Agent("a", f"-snapshot={a.folder}/s", address=a.address, ready=False) as copy:
                 self.assertEqual(copy.wait(), 1)
             self.assertEqual(a.read("s.client-tags"), STORED)
+
+    def test_changes_need_no_snapshot_and_move_into_a_new_tags_file(self):
+        with Agent("a") as a:
+            a.ask("tags", "-set", "health=failing")
+            for flags in ([], ["-config-dir=home/gossipod"], ["-snapshot=s"], ["-tags-file=t"]):
+                a.stop(signal.SIGKILL)
+                a.flags = flags
+                a.start()
+                self.assertEqual(a.members()["a"]["tags"], {"health": "failing"})
+            self.assertEqual(json.loads(a.read("t")), {"health": "failing"})
+            self.assertEqual(list(a.folder.glob("home/gossipod/client-tags*")), [])
+
+    def test_tags_can_change_on_a_host_without_a_state_folder(self):
+        for home in ("", "/dev/null"):
+            with Agent("a", env={"HOME": home, "XDG_STATE_HOME": "", "STATE_DIRECTORY": ""}) as a:
+                a.ask("tags", "-set", "role=db")
+                self.assertEqual(a.members()["a"]["tags"], {"role": "db"})

@@ -120,6 +120,15 @@ class Loopback(TwoHosts):
                             "--join=127.0.0.1:7000")
         local.wait_kind("leave", node="script")
 
+    def test_an_agent_that_a_local_seed_has_admitted_leaves(self):
+        with (Agent("remote", AGENT_KEY, address=f"{self.far}:7946", prefix=self.on(1)),
+              Agent("local", AGENT_KEY, "-join", f"{self.far}:7946", address="0.0.0.0:7000",
+                    prefix=self.on(0)) as local):
+            for flag in ("-join", "-retry-join"):
+                self.assert_refused(OURS, "agent", f"-node=agent{flag}", "-bind=127.0.0.1",
+                                    AGENT_KEY, flag, "127.0.0.1:7000")
+                local.wait_for_status(f"agent{flag}", "left")
+
     def test_a_snapshot_does_not_lead_to_other_hosts(self):
         remote = self.remote()
         with Agent("a", AGENT_KEY, "-snapshot=snapshot", prefix=self.on(0),

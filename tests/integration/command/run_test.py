@@ -278,13 +278,31 @@ class StatusHandler(http.server.BaseHTTPRequestHandler):
 class Checks(RunCase):
     OFTEN = ("--check-interval", "50ms")
 
+    def wait_for_meta(self, watcher, meta):
+        until(lambda: watcher.members()["service"]["meta"] == meta, repr(meta), watcher)
+
+    def check_reason(self, watcher, service, reason):
+        until(lambda: "advertising" in service.stderr(), "a failure", service)
+        self.assertIn(reason, service.stderr())
+        self.assertEqual(watcher.members()["service"]["meta"], "health=failing")
+
+    def test_a_service_is_not_healthy_before_its_check_passes(self):
+        with tempfile.TemporaryDirectory() as folder:
+            ready = os.path.join(folder, "ready")
+            watcher, service = self.joined(SLEEP, "--meta=web", "--check-interval=1h", "--check",
+                                           f"test -e '{ready}'")
+            self.assertEqual(watcher.members()["service"]["meta"], "web health=failing")
+            with open(ready, "w", encoding="ascii"):
+                self.wait_for_meta(watcher, "web")
+        self.assertEqual(service.stderr(), "")
+
     def test_a_check_command_sets_the_health(self):
         with tempfile.TemporaryDirectory() as folder:
             bad = os.path.join(folder, "is bad")
             watcher, service = self.joined(
                 SLEEP, "--meta", "role=web", *self.OFTEN, "--check",
                 f"echo checked; test ! -e '{bad}' || {{ echo no disk >&2; exit 2; }}")
-            self.assertEqual(watcher.members()["service"]["meta"], "role=web")
+            self.wait_for_meta(watcher, "role=web")
             for _ in range(2):
                 since = watcher.mark()
                 with open(bad, "w", encoding="ascii"):
@@ -302,15 +320,13 @@ class Checks(RunCase):
         for check in ("echo a long first line >&2; echo b >/dev/stderr; echo why >&2",
                       "seq 100000 >&2; (sleep 0.1; echo why >&2) & :"):
             watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", f"{check}; exit 2")
-            watcher.wait_kind("update", node="service", meta="health=failing")
-            self.assertIn("exited with status 2: why;", service.stderr())
+            self.check_reason(watcher, service, "exited with status 2: why;")
             service.kill()
 
     def test_a_command_that_hangs(self):
         watcher, service = self.joined(SLEEP, *self.OFTEN, "--check", "exec sleep 1000",
                                        "--check-timeout=100ms")
-        watcher.wait_kind("update", node="service", meta="health=failing")
-        self.assertIn("timed out after 100ms", service.stderr())
+        self.check_reason(watcher, service, "timed out after 100ms")
 
     def test_a_timeout_kills_the_whole_process_group(self):
         _, service = self.joined(SLEEP, *self.OFTEN, "--check-failures=1", "--check-timeout=1s",
@@ -355,6 +371,7 @@ class Checks(RunCase):
         host = f"127.0.0.1:{server.server_port}"
         watcher, service = self.joined(SLEEP, *self.OFTEN, "--check-http",
                                        f"http://{host}/health?a=b")
+        self.wait_for_meta(watcher, "")
         for code in (503, 302, 404):
             since = watcher.mark()
             server.code = code
@@ -368,8 +385,7 @@ class Checks(RunCase):
         port = steady_port()
         watcher, service = self.joined(SLEEP, *self.OFTEN, "--check-http",
                                        f"http://127.0.0.1:{port}")
-        watcher.wait_kind("update", node="service", meta="health=failing")
-        self.assertIn("Connection refused", service.stderr())
+        self.check_reason(watcher, service, "Connection refused")
 
 
 class Peers(RunCase):

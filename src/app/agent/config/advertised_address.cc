@@ -6,14 +6,13 @@ namespace gossipod::app::agent {
 
 Result<std::optional<Endpoint>> advertised_address(const Settings& settings, const Endpoint& bind) {
   using Choice = std::optional<Endpoint>;
-  constexpr std::uint16_t serf_port = 7946;
   const auto invalid = [&](const Error& error) {
     return settings.complaint("advertise", "Invalid advertise address: " + to_string(error));
   };
   if (settings.advertise.empty()) return Choice{};
   const auto parts = parse_host_port(with_plain_host(settings.advertise));
   if (!parts) return invalid(parts.error());
-  const auto given = resolve(settings.advertise, bind.port == 0 ? 0 : serf_port);
+  const auto given = resolve(settings.advertise, bind.port);
   if (!given) return invalid(given.error());
   if (!given->is_unspecified()) return Choice{*given};
 

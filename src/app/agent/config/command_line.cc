@@ -83,6 +83,23 @@ std::string shown_command(const std::string& handler, const EventScript& script)
   return without_secrets(handler) == handler ? script.command : "<hidden>";
 }
 
+// In Consul, either of its two switches allows the command checks of configuration files.
+Result<void> check_script_checks(const Settings& settings) {
+  const auto& switches = settings.script_check_switches;
+  if (switches.empty() || std::ranges::any_of(switches, [](const auto& on) { return on.second; }))
+    return {};
+  for (const ServiceDefinition& service : settings.services) {
+    for (const NamedCheck& check : service.checks) {
+      if (check.definition.kind != CheckDefinition::Kind::command) continue;
+      return Error{
+          Errc::invalid_config, "",
+          fmt::format("The service '{}' has a command check, but {} is false; remove one of them",
+                      service.name, switches.begin()->first)};
+    }
+  }
+  return {};
+}
+
 void check_settings(const Settings& settings, Problems& problems) {
   problems.check(settings.config_builder());
   for (const Setting& setting : all_settings()) {
@@ -120,6 +137,7 @@ void check_settings(const Settings& settings, Problems& problems) {
         "encrypt_key",
         "Failed to setup the Serf agent: Encryption key not allowed while using a keyring"));
   }
+  problems.check(check_script_checks(settings));
   if (!settings.mdns_interface.empty() && settings.discover.empty()) {
     problems.add(settings.complaint("mdns.interface",
                                     "mDNS interface specified without enabling mDNS discovery"));

@@ -70,6 +70,8 @@ Result<void> merge_setting(Settings& settings, const JsonValue& item, const std:
   const auto setting = std::ranges::find(all, lower, &Setting::key);
   if (setting == all.end()) {
     const auto consul = check_consul_key(KeyScope::agent, item, path);
+    if (consul && lower.ends_with("_script_checks") && !item.is_blank())
+      settings.script_check_switches[lower] = item.number != 0;
     if (consul && key == item.key) return *consul;
     return decoding_error(path, item.line,
                           fmt::format("unknown key '{}'; {}", key, key_advice(key)));

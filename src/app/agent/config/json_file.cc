@@ -162,6 +162,14 @@ const JsonValue* json_member(const JsonValue& object, std::string_view key, Json
   return item != object.items.end() && item->kind == kind ? &*item : nullptr;
 }
 
+Result<void> check_format(const JsonValue& file, int format, const std::string& path) {
+  const JsonValue* version = json_member(file, "version", JsonValue::Kind::number);
+  if (version == nullptr)
+    return decoding_error(path, file.line, "expected an object with 'version'");
+  if (version->number == format) return {};
+  return decoding_error(path, version->line, "this version of the file needs a newer gossipod");
+}
+
 Result<JsonValue> parse_json(std::string_view bytes, const std::string& path) {
   return JsonReader{plain_text(bytes), path}.read();
 }

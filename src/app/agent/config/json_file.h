@@ -39,6 +39,9 @@ struct JsonValue {
 [[nodiscard]] const JsonValue* json_member(const JsonValue& object, std::string_view key,
                                            JsonValue::Kind kind);
 
+// Fails unless the `version` of a state file is `format`.
+[[nodiscard]] Result<void> check_format(const JsonValue& file, int format, const std::string& path);
+
 // UTF-8, or UTF-16 with a byte-order mark. `path` is for errors.
 [[nodiscard]] Result<JsonValue> parse_json(std::string_view bytes, const std::string& path);
 [[nodiscard]] Result<JsonValue> read_json(const std::string& path);

@@ -9,10 +9,10 @@
 
 #include <algorithm>
 #include <array>
-#include <filesystem>
 #include <nlohmann/json.hpp>
 #include <utility>
 
+#include "app/os/state_folder.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
 #include "runtime/posix/replace_file.h"
@@ -32,6 +32,20 @@ void remember_key(std::vector<std::string>& held, const std::string& id) {
   if (held.size() > held_keys_max) held.erase(held.begin());
 }
 
+// Unnamed copies of one program under `run` share the file. Only their user can open the lock.
+Result<runtime::Fd> lock_own_file(const std::string& path) {
+  const std::string lock_path = path + ".lock";
+  runtime::Fd lock{
+      open(lock_path.c_str(), O_RDONLY | O_CREAT | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC, 0600)};
+  // Nobody has named these files. Their owner could learn the keys, or hold the lock forever.
+  for (const std::string& file : {lock_path, path}) {
+    if (struct stat status{}; lstat(file.c_str(), &status) == 0 && status.st_uid != geteuid())
+      return Error{Errc::system, file, "belongs to another user"};
+  }
+  if (lock) flock(lock.get(), LOCK_EX);
+  return lock;
+}
+
 }  // namespace
 
 std::string key_id(Bytes key) {
@@ -40,67 +54,60 @@ std::string key_id(Bytes key) {
   return to_hex(as_text(Bytes{hash}.first(8)));
 }
 
+std::vector<std::string> key_ids(KeySpan keys) {
+  std::vector<std::string> ids;
+  for (const auto& key : keys) ids.push_back(key_id(key));
+  return ids;
+}
+
+bool StoredKeys::has_held(const std::vector<std::string>& ids) const {
+  return std::ranges::all_of(ids, [&](const auto& id) { return std::ranges::count(held, id) > 0; });
+}
+
 Result<StoredKeys> stored_keys_of(const JsonValue& file, const std::string& path) {
   using enum JsonValue::Kind;
-  const JsonValue* version = json_member(file, "version", number);
+  if (const auto known = check_format(file, key_store_format, path); !known) return known.error();
   const JsonValue* keys = json_member(file, "keys", list);
   const JsonValue* held = json_member(file, "held", list);
-  if (version != nullptr && version->number != key_store_format)
-    return decoding_error(path, version->line, "this version of the file needs a newer gossipod");
-  if (version == nullptr || keys == nullptr || held == nullptr)
-    return decoding_error(path, file.line, "expected an object with 'version', 'keys' and 'held'");
-  auto keyring = keyring_of(*keys, path);
+  if (keys == nullptr || held == nullptr)
+    return decoding_error(path, file.line, "expected an object with 'keys' and 'held'");
+  auto keyring = keys->items.empty() ? Keyring{} : keyring_of(*keys, path);
   if (!keyring) return keyring.error();
   StoredKeys stored{*std::move(keyring), {}};
   for (const JsonValue& id : held->items) stored.held.push_back(id.text);
   return stored;
 }
 
-KeyStore::KeyStore(std::string path, const Keyring& configured, std::string option)
-    : path_{std::move(path)}, option_{std::move(option)} {
-  for (const auto& key : configured) configured_.push_back(key_id(key));
-}
+KeyStore::KeyStore(std::string path, const Keyring& configured, Content content)
+    : path_{std::move(path)}, configured_{key_ids(configured)}, content_{content} {}
+
+// The state folder may belong to another user.
+bool KeyStore::exists() const { return access(path_.c_str(), F_OK) == 0; }
 
 Result<StoredKeys> KeyStore::read() const {
-  // The state folder may belong to another user.
-  if (configured_.empty() || access(path_.c_str(), F_OK) != 0) return StoredKeys{};
+  if (!exists()) return StoredKeys{};
   const auto json = read_json(path_);
   auto stored = json ? stored_keys_of(*json, path_) : json.error();
-  if (!stored) {
-    return Error{Errc::invalid_config, "",
-                 stored.error().detail + ". Deleting the file returns to the configured key"};
-  }
-  const auto was_held = [&](const auto& id) { return std::ranges::count(stored->held, id) > 0; };
-  return std::ranges::all_of(configured_, was_held) ? stored : StoredKeys{};
+  if (stored) return stored->has_held(configured_) ? stored : StoredKeys{};
+  const char* const source = content_ == Content::keys ? "configured key" : "keyring file";
+  return Error{
+      Errc::invalid_config, "",
+      fmt::format("{}. Deleting the file returns to the {}", stored.error().detail, source)};
 }
 
-Result<void> KeyStore::operator()(std::span<const std::vector<std::uint8_t>> keys) const {
-  auto written = write(keys);
-  if (written) return written;
-  return Error{Errc::system, written.error().field,
-               fmt::format("{}; a restart would undo the change, so set {} to a writable file",
-                           written.error().detail, option_)};
-}
-
-Result<void> KeyStore::write(std::span<const std::vector<std::uint8_t>> keys) const {
+Result<void> KeyStore::write(KeySpan keys, const std::vector<std::string>& held_before) const {
   if (path_.empty()) return Error{Errc::system, "", "there is no state folder"};
-  std::error_code ignored;  // the write reports it
-  const auto folder = std::filesystem::absolute(path_, ignored).parent_path();
-  std::filesystem::create_directories(folder, ignored);
-  // Unnamed copies of one program under `run` share the file. Only their user can open the lock.
-  const runtime::Fd lock{
-      open((path_ + ".lock").c_str(), O_RDONLY | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600)};
-  if (lock) flock(lock.get(), LOCK_EX);
-  // Nobody has named this file, and its owner would learn the keys.
-  if (struct stat status{}; lstat(path_.c_str(), &status) == 0 && status.st_uid != geteuid())
-    return Error{Errc::system, path_, "belongs to another user"};
+  create_folder_of(path_);
+  const auto lock = content_ == Content::keys ? lock_own_file(path_) : runtime::Fd{};
+  if (!lock) return lock.error();
 
   std::vector<std::string> held = read().value_or(StoredKeys{}).held;
-  for (const std::string& id : configured_) remember_key(held, id);
+  for (const auto& ids : {held_before, configured_, key_ids(keys)}) {
+    for (const std::string& id : ids) remember_key(held, id);
+  }
   std::vector<std::string> texts;
-  for (const auto& key : keys) {
-    remember_key(held, key_id(key));
-    texts.push_back(to_base64(key));
+  if (content_ == Content::keys) {
+    for (const auto& key : keys) texts.push_back(to_base64(key));
   }
   const nlohmann::ordered_json json{{"version", key_store_format}, {"keys", texts}, {"held", held}};
   return runtime::replace_secret_file(path_, json.dump(2) + "\n");

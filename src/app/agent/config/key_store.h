@@ -1,6 +1,5 @@
-// KeyStore: keeps key changes across restarts for a member without a keyring file. Its file also
-// identifies every key that the keyring has held, which tells an outdated configured key from a new
-// one.
+// KeyStore: a file that identifies every key that a keyring has held, which tells an outdated
+// configured key from a new one. For a member without a keyring file, it also has the keys.
 //
 // Threads: any. It holds no key.
 #pragma once
@@ -16,31 +15,38 @@
 
 namespace gossipod::app::agent {
 
+using KeySpan = std::span<const std::vector<std::uint8_t>>;
+
 // The first 16 hex digits of the key's SHA-256.
 [[nodiscard]] std::string key_id(Bytes key);
+[[nodiscard]] std::vector<std::string> key_ids(KeySpan keys);
 
 struct StoredKeys {
   Keyring keys;
   std::vector<std::string> held;  // key ids, the oldest first
+
+  [[nodiscard]] bool has_held(const std::vector<std::string>& ids) const;
 };
 [[nodiscard]] Result<StoredKeys> stored_keys_of(const JsonValue& file, const std::string& path);
 
 class KeyStore {
  public:
-  // `path` is empty if there is no place for the file. Errors name `option` as the remedy.
-  KeyStore(std::string path, const Keyring& configured, std::string option);
+  enum class Content : std::uint8_t { keys, only_ids };
 
-  // Returns no keys unless the stored keyring has held every configured key.
+  // `path` is empty if there is no place for the file.
+  KeyStore(std::string path, const Keyring& configured, Content content = Content::keys);
+
+  [[nodiscard]] bool exists() const;
+  // Returns nothing unless the stored keyring has held every configured key.
   [[nodiscard]] Result<StoredKeys> read() const;
-  // For serf::Options::keyring_writer.
-  Result<void> operator()(std::span<const std::vector<std::uint8_t>> keys) const;
+  // Also records the ids in `held_before`.
+  [[nodiscard]] Result<void> write(KeySpan keys,
+                                   const std::vector<std::string>& held_before = {}) const;
 
  private:
-  [[nodiscard]] Result<void> write(std::span<const std::vector<std::uint8_t>> keys) const;
-
   std::string path_;
   std::vector<std::string> configured_;  // key ids
-  std::string option_;
+  Content content_;
 };
 
 }  // namespace gossipod::app::agent

@@ -12,16 +12,18 @@ namespace gossipod::app::agent {
 struct MemberKeys {
   Keyring keys;
   decltype(serf::Options::keyring_writer) writer;
-  std::string overriding_file;  // set if it lacks a configured key, as it does after a rotation
+  std::string notice;  // says which source of keys is ignored, if any
 };
 
 struct KeyPlaces {
   std::string keyring_file;  // if the user has named one
   std::string option;        // that names it
   std::string store;         // the path of the KeyStore, which serves otherwise
+  std::string_view source;   // of the configured keys, for the notice
 };
 
-// Stored keys replace the configured ones. With `read_only`, no file is created.
+// Stored keys replace the configured ones, until one of these is new.
+// With `read_only`, no file is created.
 [[nodiscard]] Result<MemberKeys> member_keys(const Keyring& configured, const KeyPlaces& places,
                                              bool read_only = false);
 

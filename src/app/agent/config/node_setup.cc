@@ -13,11 +13,10 @@
 namespace gossipod::app::agent {
 namespace {
 
-constexpr std::uint16_t gossip_port = 7946;
 constexpr serf::Coalescing serf_coalescing{std::chrono::seconds{3}, std::chrono::seconds{1}};
 
 Result<Endpoint> bind_address(const Settings& settings) {
-  auto bind = resolve(settings.bind, gossip_port);
+  auto bind = resolve(settings.bind, default_gossip_port);
   if (!bind) return settings.complaint("bind", "Invalid bind address: " + to_string(bind.error()));
   if (settings.interface.empty()) return bind;
 
@@ -48,8 +47,7 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
   problems.check(bind);
   const auto advertised = advertised_address(settings, bind.value_or(Endpoint{}));
   problems.check(advertised);
-  const auto keys = startup_keys(settings, credentials, bind.value_or(Endpoint{}).port,
-                                 read_only || !problems.empty(), warnings);
+  const auto keys = startup_keys(settings, credentials, read_only || !problems.empty(), warnings);
   problems.check(keys);
   if (!problems.empty()) return problems.error();
   ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
@@ -103,8 +101,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   options.coordinates = !settings.disable_coordinates;
   options.resolve_name_conflicts = !settings.disable_name_resolution;
   options.validate_node_names = settings.validate_node_names;
-  // Templates turn the snapshot off with /dev/null.
-  if (settings.snapshot_path != "/dev/null") options.snapshot_path = settings.snapshot_path;
+  if (settings.has_snapshot()) options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
   options.retry_seeds = false;  // the Joiner retries as configured, and `join` tries once
   return NodeSetup{*config, std::move(options), std::move(warnings), !credentials.empty()};

@@ -19,7 +19,7 @@ std::vector<Setting> own_settings() {
       {"node_name", &S::node_name, common, "node NAME",
        "Member name, unique in the cluster; the host name if not set"},
       {"bind", &S::bind, common, "bind ADDRESS",
-       "Gossip address, UDP and TCP; the port defaults to 7946"},
+       "Gossip address, UDP and TCP; the port defaults to that of bind"},
       {"advertise", &S::advertise, common, "advertise ADDRESS",
        "Address that other members connect to, if it is not the bound one; the port defaults to "
        "7946"},

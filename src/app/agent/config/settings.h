@@ -18,6 +18,8 @@
 
 namespace gossipod::app::agent {
 
+inline constexpr std::uint16_t default_gossip_port = 7946;
+
 struct Settings {
   std::string node_name;
   std::string role;
@@ -94,12 +96,17 @@ struct Settings {
   bool disable_name_resolution = false;
   bool validate_node_names = false;
 
-  std::map<std::string, std::string> library;  // the library options that were set, as text
+  std::map<std::string, bool> script_check_switches;  // Consul's, by key
+  std::map<std::string, std::string> library;         // the library options that were set, as text
 
   std::vector<std::string> notes;  // warnings for the console
   // The file and line, or the variable, that set each key and each event handler.
   std::map<std::string, std::string> origins;
 
+  // Templates turn the snapshot off with /dev/null.
+  [[nodiscard]] bool has_snapshot() const {
+    return !snapshot_path.empty() && snapshot_path != "/dev/null";
+  }
   // Has the profile and the library options. Fails if they contradict each other.
   [[nodiscard]] Result<ConfigBuilder> config_builder() const;
   // An error with the text `what`, followed by the origin of `key`.

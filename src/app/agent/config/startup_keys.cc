@@ -8,8 +8,7 @@
 namespace gossipod::app::agent {
 
 Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credentials,
-                                std::uint16_t port, bool read_only,
-                                std::vector<std::string>& warnings) {
+                                bool read_only, std::vector<std::string>& warnings) {
   Keyring configured = credentials;
   if (!settings.encrypt_key.empty()) {
     const auto key = key_from_text(settings.encrypt_key, KeySyntax::base64);
@@ -22,17 +21,13 @@ Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credent
     warnings.push_back(
         fmt::format("Warning: {} is ignored, because encrypt_key is set", credential));
 
-  auto member = member_keys(
-      configured,
-      {settings.keyring_file, "keyring_file", default_state_path(settings, "keys", port)},
-      read_only);
+  auto member =
+      member_keys(configured,
+                  {settings.keyring_file, "keyring_file", default_state_path(settings, "keys"),
+                   settings.encrypt_key.empty() ? credential : "encrypt_key"},
+                  read_only);
   if (!member) return setup_error(member.error());
-  if (!member->overriding_file.empty()) {
-    warnings.push_back(fmt::format(
-        "Warning: {} is ignored, because the keyring file '{}' exists and does not contain it. "
-        "That is normal after a key rotation; to use this key instead, delete the file and restart",
-        settings.encrypt_key.empty() ? credential : "encrypt_key", member->overriding_file));
-  }
+  if (!member->notice.empty()) warnings.push_back("Warning: " + member->notice);
   return member;
 }
 

@@ -1,7 +1,6 @@
 // Selects the encryption keys that the agent starts with, from its possible sources.
 #pragma once
 
-#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -10,10 +9,9 @@
 
 namespace gossipod::app::agent {
 
-// `credentials`, from GOSSIPOD_KEY or systemd, are used if the settings provide no key. `port` is
-// the configured gossip port. With `read_only`, no file is created. Appends to `warnings`.
+// `credentials`, from GOSSIPOD_KEY or systemd, are used if the settings provide no key. With
+// `read_only`, no file is created. Appends to `warnings`.
 [[nodiscard]] Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credentials,
-                                              std::uint16_t port, bool read_only,
-                                              std::vector<std::string>& warnings);
+                                              bool read_only, std::vector<std::string>& warnings);
 
 }  // namespace gossipod::app::agent

@@ -17,10 +17,6 @@ namespace {
 
 constexpr unsigned tags_file_mode = 0600;
 
-bool is_missing(const std::string& path) {
-  return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
-}
-
 // A file must exist before it can be bind-mounted, so people create an empty one.
 bool is_empty_file(const std::string& path) {
   struct stat status {};
@@ -67,6 +63,10 @@ Result<serf::Tags> read_tags_file(const std::string& path) {
 
 Result<void> write_tags_file(const std::string& path, const serf::Tags& tags) {
   return runtime::replace_file(path, json_text(tags), tags_file_mode);
+}
+
+bool is_missing(const std::string& path) {
+  return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
 }
 
 bool is_read_only(const std::string& path) {

@@ -6,6 +6,7 @@
 
 #include "app/agent/config/default_paths.h"
 #include "app/agent/config/state_files.h"
+#include "app/os/state_folder.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
@@ -30,15 +31,11 @@ StoredTags StoredTags::reconfigured(const serf::Tags& fresh) const {
 
 Result<StoredTags> stored_tags_of(const JsonValue& file, const std::string& path) {
   using enum JsonValue::Kind;
-  const JsonValue* version = json_member(file, "version", number);
+  if (const auto known = check_format(file, tag_store_format, path); !known) return known.error();
   const JsonValue* configured = json_member(file, "configured", object);
   const JsonValue* current = json_member(file, "tags", object);
-  if (version != nullptr && version->number != tag_store_format)
-    return decoding_error(path, version->line, "this version of the file needs a newer agent");
-  if (version == nullptr || configured == nullptr || current == nullptr) {
-    return decoding_error(path, file.line,
-                          "expected an object with 'version', 'configured' and 'tags'");
-  }
+  if (configured == nullptr || current == nullptr)
+    return decoding_error(path, file.line, "expected an object with 'configured' and 'tags'");
   const auto before = tags_of(*configured, path);
   if (!before) return before.error();
   const auto after = tags_of(*current, path);
@@ -47,7 +44,7 @@ Result<StoredTags> stored_tags_of(const JsonValue& file, const std::string& path
 }
 
 TagStore::TagStore(const Settings& settings)
-    : tags_file_{settings.tags_file}, path_{beside_snapshot(settings, "client-tags")} {}
+    : tags_file_{settings.tags_file}, path_{optional_state_path(settings, "client-tags")} {}
 
 Result<StoredTags> TagStore::read() const {
   if (access(path_.c_str(), F_OK) != 0) return StoredTags{};
@@ -59,24 +56,29 @@ Result<StoredTags> TagStore::read() const {
 }
 
 Result<serf::Tags> TagStore::restore(const serf::Tags& configured) const {
-  if (!tags_file_.empty()) return read_tags_file(tags_file_);
+  if (has_tags_file()) return read_tags_file(tags_file_);
   const auto stored = read();
   if (!stored) return stored.error();
   return stored->reconfigured(configured).tags;
 }
 
 Result<void> TagStore::commit(const serf::Tags& configured) const {
-  if (!tags_file_.empty()) return {};
+  if (has_tags_file() || access(path_.c_str(), F_OK) != 0) return {};
   const auto stored = read();
   if (!stored) return stored.error();
-  if (stored->configured == configured) return {};
-  return write(stored->reconfigured(configured));
+  if (tags_file_.empty() && stored->configured == configured) return {};
+  auto written = write(stored->reconfigured(configured));
+  if (written && !tags_file_.empty()) unlink(path_.c_str());
+  return written;
 }
+
+bool TagStore::has_tags_file() const { return !tags_file_.empty() && !is_missing(tags_file_); }
 
 Result<void> TagStore::write(const StoredTags& stored) const {
   if (!tags_file_.empty()) return write_tags_file(tags_file_, stored.tags);
   if (path_.empty() || (stored.tags == stored.configured && access(path_.c_str(), F_OK) != 0))
     return {};
+  create_folder_of(path_);
   using Json = nlohmann::ordered_json;
   const Json json{
       {"version", tag_store_format}, {"configured", stored.configured}, {"tags", stored.tags}};

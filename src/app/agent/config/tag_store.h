@@ -1,4 +1,4 @@
-// TagStore: keeps the tags that clients have changed, in the tags file or beside the snapshot.
+// TagStore: keeps the tags that clients have changed, in the tags file or in its own file.
 #pragma once
 
 #include <gossipod/serf/types.h>
@@ -23,7 +23,7 @@ class TagStore {
  public:
   explicit TagStore(const Settings& settings);
 
-  // Returns the tags to start with.
+  // Returns the tags to start with. A missing tags file takes over the stored ones.
   [[nodiscard]] Result<serf::Tags> restore(const serf::Tags& configured) const;
   // Call once the start has succeeded. Forgets the changes that the configuration has overridden.
   [[nodiscard]] Result<void> commit(const serf::Tags& configured) const;
@@ -31,9 +31,10 @@ class TagStore {
 
  private:
   [[nodiscard]] Result<StoredTags> read() const;
+  [[nodiscard]] bool has_tags_file() const;
 
   std::string tags_file_;
-  std::string path_;  // serves without a tags file; empty without a snapshot
+  std::string path_;  // serves without a tags file; empty if nothing can be stored
 };
 
 }  // namespace gossipod::app::agent

@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "app/agent/config/default_paths.h"
+#include "app/os/state_folder.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
@@ -25,7 +26,7 @@ std::string journal_errno() { return std::generic_category().message(errno); }
 }  // namespace
 
 Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
-  const std::string path = beside_snapshot(settings, "handlers");
+  const std::string path = optional_state_path(settings, "handlers");
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) return DecodedJournal{};
   const auto refusal = [&](const std::string& reason) {
@@ -46,7 +47,7 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
 }
 
 void ScriptJournal::open(const Settings& settings, JournalEntries entries) {
-  path_ = beside_snapshot(settings, "handlers");
+  path_ = optional_state_path(settings, "handlers");
   if (path_.empty()) return;
   state_ = State::storing;
   entries_ = std::move(entries);
@@ -107,6 +108,7 @@ void ScriptJournal::append(const std::string& records) {
 
 void ScriptJournal::rewrite() {
   const std::string bytes = encode_journal(entries_);
+  create_folder_of(path_);
   chmod(path_.c_str(), journal_mode);  // an existing file would keep its mode
   const auto written = runtime::replace_file(path_, bytes, journal_mode);
   if (!written) return fail(written.error().detail);

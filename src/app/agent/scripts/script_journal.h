@@ -1,7 +1,7 @@
-// ScriptJournal: stores the events that handlers have yet to process, in a file beside the
-// snapshot. The snapshot counts an event as delivered when it arrives, so no member replays it.
+// ScriptJournal: stores the events that handlers have yet to process. No member replays them,
+// because the agent has read them.
 //
-// Each change is appended at once, and so survives SIGKILL. Without a snapshot, nothing is stored.
+// Each change is appended at once, and so survives SIGKILL.
 //
 // Threads: the io_context's.
 #pragma once
@@ -28,7 +28,7 @@ class ScriptJournal {
 
   // Replaces the content of the file. A missing one is created for the first entry.
   void open(const Settings& settings, JournalEntries entries);
-  // False without a snapshot, and while the file cannot be written.
+  // False if there is no place for the file, and while it cannot be written.
   [[nodiscard]] bool is_storing() const { return state_ == State::storing; }
   [[nodiscard]] bool is_taken_over() const { return state_ == State::taken_over; }
   [[nodiscard]] const JournalEntries& entries() const { return entries_; }

@@ -178,7 +178,7 @@ void Scripts::abandon() {
     if (stores_events() || journal_.is_taken_over()) continue;
     log_.warn(
         fmt::format("agent: Script '{}' killed with {} events unfinished; only an agent with "
-                    "a writable snapshot_path keeps them for its next start",
+                    "a writable state folder or snapshot_path keeps them for its next start",
                     command, count));
   }
   if (!stores_events()) return;

@@ -1,5 +1,5 @@
-// Scripts: runs the event handlers, in the order that ScriptQueue decides. With a snapshot, events
-// whose handlers have not started survive a restart. A handler never starts twice for one event.
+// Scripts: runs the event handlers, in the order that ScriptQueue decides. Events whose handlers
+// have not started survive a restart. A handler never starts twice for one event.
 //
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once

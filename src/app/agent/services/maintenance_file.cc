@@ -5,10 +5,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <filesystem>
 #include <utility>
 
 #include "app/agent/config/default_paths.h"
+#include "app/os/state_folder.h"
 #include "app/services/service_tag.h"
 #include "app/text/event_json.h"
 #include "app/text/text.h"
@@ -68,11 +68,9 @@ Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& pat
   const auto invalid = [&](const JsonValue& at, std::string_view what) {
     return decoding_error(path, at.line, what);
   };
-  const JsonValue* version = json_member(file, "version", number);
+  if (const auto known = check_format(file, maintenance_format, path); !known) return known.error();
   const JsonValue* entries = json_member(file, "drained", list);
-  if (version != nullptr && version->number != maintenance_format)
-    return invalid(*version, "this version of the maintenance file needs a newer agent");
-  if (version == nullptr || entries == nullptr)
+  if (entries == nullptr)
     return invalid(file, "a maintenance file has the keys 'version' and 'drained'");
   Maintenance maintenance;
   for (const auto& [stored, into] :
@@ -88,9 +86,9 @@ Result<Maintenance> maintenance_of(const JsonValue& file, const std::string& pat
   return maintenance;
 }
 
-MaintenanceFile::MaintenanceFile(const Settings& settings, std::uint16_t port)
+MaintenanceFile::MaintenanceFile(const Settings& settings)
     : path_{settings.maintenance_file}, is_default_{path_.empty()} {
-  if (is_default_) path_ = default_state_path(settings, "maintenance", port);
+  if (is_default_) path_ = default_state_path(settings, "maintenance");
 }
 
 Result<Maintenance> MaintenanceFile::read() const {
@@ -117,9 +115,7 @@ Result<void> MaintenanceFile::write(const Maintenance& maintenance) const {
   if (path_.empty()) return refusal("the agent has no snapshot and no home folder");
   Json json{{"version", maintenance_format}, {"drained", stored_drains(maintenance.drains)}};
   if (!maintenance.instances.empty()) json["instances"] = stored_drains(maintenance.instances);
-  std::error_code ignored;  // the write reports it
-  if (is_default_)
-    std::filesystem::create_directories(std::filesystem::path{path_}.parent_path(), ignored);
+  if (is_default_) create_folder_of(path_);
   const std::string text = json.dump(2, ' ', true, Json::error_handler_t::replace) + "\n";
   const auto written = runtime::replace_file(path_, text, maintenance_file_mode);
   return written ? written : refusal(to_string(written.error()));

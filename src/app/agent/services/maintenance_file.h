@@ -16,8 +16,7 @@ namespace gossipod::app::agent {
 
 class MaintenanceFile {
  public:
-  // `port` is the configured gossip port. It distinguishes agents that have the same name.
-  MaintenanceFile(const Settings& settings, std::uint16_t port);
+  explicit MaintenanceFile(const Settings& settings);
 
   // A missing or empty file has no drains.
   [[nodiscard]] Result<Maintenance> read() const;

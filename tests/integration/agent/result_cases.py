@@ -1,0 +1,41 @@
+"""Defaults that must not report a success or an address that is wrong."""
+
+import json
+import signal
+import unittest
+
+from support.agents import Agent
+
+
+class Results(unittest.TestCase):
+    def test_a_query_names_the_members_that_did_not_reply(self):
+        patient = "-probing-interval=1m"  # so that the frozen member stays alive
+        with (Agent("a", patient, "-tag=role=web") as a,
+              Agent("bert", patient, "-tag=role=db", "-join", a.address) as bert):
+            a.wait_for_status("bert")
+            bert.signal(signal.SIGSTOP)
+            for flags, silent in (([], "bert"), (["-tag=role=d."], "bert"), (["-node=a"], None),
+                                  (["-tag=role=web"], None), (["-tag=role=d"], None),
+                                  (["-no-ack"], None), (["-node=bert", "-tag=role=web"], None),
+                                  (["-node=a", "-node=typo"], "typo"),
+                                  (["-no-ack", "-node=typo"], "typo")):
+                with self.subTest(flags):
+                    done = a.ask("query", "-format=json", "-timeout=200ms", *flags, "q",
+                                 check=False)
+                    self.assertIn("Acks", json.loads(done.stdout))
+                    error = f"No reply from {silent}; see gossipod members\n" if silent else ""
+                    self.assertEqual((done.returncode, done.stderr), (1 if silent else 0, error))
+
+    def test_an_advertised_host_has_the_bound_port(self):
+        with Agent("a", "-advertise=127.0.0.1") as a:
+            self.assertEqual(a.members()["a"]["addr"], a.address)
+
+    def test_consuls_switches_forbid_command_checks(self):
+        service = {"name": "web", "check": {"args": ["true"]}}
+        config = {"service": service, "enable_script_checks": False}
+        with Agent("a", config=config, ready=False) as a:
+            self.assertEqual(a.wait(), 1)
+            self.assertIn("'web' has a command check, but enable_script_checks", a.output())
+        for allowed in ({"enable_local_script_checks": True}, {"service": {"name": "web"}}):
+            with Agent("a", config={**config, **allowed}) as a:
+                self.assertEqual(a.stop(), 0)
