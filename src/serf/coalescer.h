@@ -24,6 +24,7 @@ class Coalescer {
   void on_deadline(TimePoint now);
   [[nodiscard]] TimePoint next_deadline() const;
   [[nodiscard]] std::optional<Event> poll() { return ready_.pop(); }
+  [[nodiscard]] bool holds(const std::string& member) const { return members_.contains(member); }
   // The user events that newer ones have replaced since the last call.
   [[nodiscard]] std::vector<MessageKey> take_replaced() { return std::exchange(replaced_, {}); }
 

@@ -136,10 +136,18 @@ void Context::drop(std::string_view what, std::string_view reason) {
 }
 
 void Context::record(const Member& member, Status status) {
-  if (!leaving && !options.snapshot_path.empty())
-    snapshot_lines += Snapshot::line(member.name, member.endpoint, status, member.tags);
+  if (!leaving && !options.snapshot_path.empty()) {
+    departure_lines_.erase(member.name);
+    (status == Status::alive ? snapshot_lines : departure_lines_[member.name]) +=
+        Snapshot::line(member.name, member.endpoint, status, member.tags);
+  }
   if (status == Status::alive || status == Status::failed) return;
   if (snapshot_peers.erase(member.name) > 0) removed_peers.push_back(member.name);
+}
+
+void Context::record_own_leave() {
+  for (const auto& [name, lines] : std::exchange(departure_lines_, {})) snapshot_lines += lines;
+  snapshot_lines += Snapshot::leave_line;
 }
 
 void Context::record_removal(std::string_view name) { record({std::string{name}}, Status::none); }
@@ -167,7 +175,12 @@ void Context::record_events_through(LamportTime ltime) {
   record(Snapshot::Clock::event, ltime);
 }
 
-void Context::write_events() {
+void Context::complete_snapshot_lines() {
+  std::erase_if(departure_lines_, [this](const auto& departure) {
+    if (events.holds(departure.first)) return false;
+    snapshot_lines += departure.second;
+    return true;
+  });
   constexpr auto clock = Snapshot::Clock::event;
   for (const MessageKey key : events.take_replaced()) record_seen(clock, key);
   // Without a line of this time, the clock's line would cover every event up to it.

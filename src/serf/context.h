@@ -64,7 +64,10 @@ class Context {
   // --- Output to the application, the log and the snapshot
   void emit(Event event) { events.add(now, std::move(event)); }
   void drop(std::string_view what, std::string_view reason);
+  // A departure is written once its event has left the coalescer, so that the next process reports
+  // it if this one is killed before.
   void record(const Member& member, Status status);
+  void record_own_leave();
   void record_removal(std::string_view name);
   void record(Snapshot::Clock clock, LamportTime used);
   void record_seen(Snapshot::Clock clock, MessageKey key);
@@ -76,8 +79,8 @@ class Context {
   void resume(Snapshot::Clock clock, LamportTime recorded) {
     recorded_[static_cast<std::size_t>(clock)] = recorded;
   }
-  // Adds the events that coalescing has replaced, and the event clock, to `snapshot_lines`.
-  void write_events();
+  // Adds departures, the events that coalescing has replaced, and the event clock.
+  void complete_snapshot_lines();
 
   const Config config;  // without keys
   const Options options;
@@ -106,7 +109,8 @@ class Context {
   std::multimap<TimePoint, std::function<void()>> calls_;
   std::map<swim::OperationId, Done> operations_;
   swim::OperationId next_operation_ = first_operation;
-  std::array<LamportTime, 3> recorded_{};  // by Snapshot::Clock
+  std::array<LamportTime, 3> recorded_{};               // by Snapshot::Clock
+  std::map<std::string, std::string> departure_lines_;  // by member
   LamportTime unread_ = 0;
   bool has_unwritten_event_ = false;
 };

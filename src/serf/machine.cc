@@ -177,6 +177,8 @@ void Machine::on_message(const swim::Event& event) {
   if (message.empty()) return;
   ++context_.stats.messages_received;
   context_.stats.messages_received_bytes += message.size();
+  // Gossip sends the newest event first, whereas the replay after the restart has them in order.
+  if (will_restart_ && message[0] == UserEvent::type && !event.multicast_at) return;
   // An event can overtake the first join reply, which defines the old events. Gossip repeats the
   // new ones, but multicast does not.
   const bool too_early = message[0] == UserEvent::type && awaits_first_join();
@@ -296,8 +298,8 @@ Result<void> Machine::begin_join(bool replay, std::function<bool()> running) {
 
 // Send the intent first, because Serf agents treat a SWIM leave without one as a failure.
 void Machine::leave(Done done, Peers peers) {
-  context_.write_events();
-  if (peers == Peers::forget) context_.snapshot_lines += Snapshot::leave_line;
+  if (peers == Peers::forget) context_.record_own_leave();
+  will_restart_ = peers == Peers::keep && !context_.options.snapshot_path.empty();
   wait_for_leave_.push_back(std::move(done));
   if (wait_for_leave_.size() > 1) return;
   if (std::exchange(context_.leaving, true) || node().name_is_taken()) return leave_swim();

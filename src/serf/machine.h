@@ -78,7 +78,7 @@ class Machine final : private swim::Delegate {
   // The node's events, except Serf's messages and the outcomes of internal operations.
   [[nodiscard]] std::optional<swim::Event> poll_node_event() { return node_events_.pop(); }
   [[nodiscard]] std::string take_snapshot_lines() {
-    context_.write_events();
+    context_.complete_snapshot_lines();
     return std::exchange(context_.snapshot_lines, {});
   }
 
@@ -152,7 +152,8 @@ class Machine final : private swim::Delegate {
   bool passes_other_messages_ = false;
   bool in_leave_gap_ = false;  // between the leave intent and the SWIM leave
   bool left_ = false;
-  std::string state_, ack_;  // buffers that the node borrows
+  bool will_restart_ = false;  // it is leaving, and its snapshot will lead it back
+  std::string state_, ack_;    // buffers that the node borrows
 };
 
 }  // namespace gossipod::serf

@@ -61,7 +61,7 @@ void Rejoin::await_others() {
   constexpr int intervals = 5;
   context_.call_in(intervals * context_.config.probing_interval, [this] {
     if (context_.leaving) return;
-    context_.node.name_in_use() ? await_others() : roster_.fail_expected();
+    context_.node.name_in_use() ? await_others() : roster_.report_expected();
   });
 }
 

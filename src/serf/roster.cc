@@ -31,9 +31,11 @@ Roster::Roster(Context& context, Vivaldi& vivaldi, LamportTime remembered)
 // --- SWIM events
 
 void Roster::on_join(const swim::Identity& who) {
+  auto expected = expected_.extract(std::string{who.name()});
+  if (expected && expected.mapped().endpoint != who.endpoint())
+    report_leave(std::move(expected.mapped()));
   Row& row = rows_[std::string{who.name()}];
   describe(row.member, who);
-  expected_.erase(row.member.name);
   if (row.member.status == Status::failed && context_.now - row.gone_at < flap_window) {
     ++context_.stats.member_flaps;
   }
@@ -64,15 +66,15 @@ void Roster::on_gone(const swim::Identity& who, bool left_gracefully) {
   const Prune prune = row->prune;
   row->gone_at = context_.now;
   set_status(*row, left ? Status::left : Status::failed);
-  report_gone(*row);
+  report_gone(row->member);
   if (prune == Prune::here) erase(*row, true);
   if (prune == Prune::everywhere) announce_leave(std::string{who.name()}, true, [](const auto&) {});
 }
 
-void Roster::report_gone(const Row& row) {
-  const bool left = row.member.status == Status::left;
+void Roster::report_gone(const Member& member) {
+  const bool left = member.status == Status::left;
   ++(left ? context_.stats.member_leaves : context_.stats.member_failures);
-  emit(left ? Event::Kind::member_leave : Event::Kind::member_failed, row.member);
+  emit(left ? Event::Kind::member_leave : Event::Kind::member_failed, member);
 }
 
 // --- Members of the snapshot
@@ -86,9 +88,22 @@ void Roster::expect(Member member) {
   }
 }
 
-void Roster::fail_expected() {
-  for (auto& [name, member] : std::exchange(expected_, {}))
-    report_gone(add_absent(std::move(member), Status::failed));
+// A peer's state has an intent for each member that it lists. A cluster lists its failed members,
+// so one without an intent has left or was removed. The node still looks for it.
+void Roster::report_expected() {
+  for (auto& [name, member] : std::exchange(expected_, {})) {
+    if (context_.merged && !early_.contains(name)) {
+      report_leave(std::move(member));
+      context_.record_removal(name);
+    } else {
+      report_gone(add_absent(std::move(member), Status::failed).member);
+    }
+  }
+}
+
+void Roster::report_leave(Member member) {
+  member.status = Status::left;
+  report_gone(member);
 }
 
 Roster::Row& Roster::add_absent(Member member, Status status) {
@@ -140,7 +155,7 @@ bool Roster::take_early(const LeaveIntent& intent) {
   if (!keep_early(intent.node, intent.ltime, true)) return false;
   if (auto expected = expected_.extract(std::string{intent.node})) {
     Row& row = add_absent(std::move(expected.mapped()), Status::left);
-    report_gone(row);
+    report_gone(row.member);
     if (intent.prune) erase(row, true);
   }
   return true;
@@ -209,6 +224,7 @@ void Roster::write(State& state) const {
   state.member_time = clock_.time();
   state.status_times.emplace().reserve(rows_.size());
   state.left.emplace();
+  for (const auto& [name, member] : expected_) state.status_times->emplace_back(name, 0);
   for (const auto& [name, row] : rows_) {
     if (row.member.status == Status::left) {
       // The peer adds 1, which must not override a join intent that has overtaken the rejoin.

@@ -26,9 +26,9 @@ class Roster {
   void on_gone(const swim::Identity& who, bool left_gracefully);
 
   // --- Members of the snapshot. One that had failed is listed again, without an event. The others
-  // are reported when they join, when their leave becomes known, or by fail_expected().
+  // are reported when they join, when their leave becomes known, or by report_expected().
   void expect(Member member);
-  void fail_expected();
+  void report_expected();
 
   // --- Intents. take() returns true if the intent is new.
   bool take(const JoinIntent& intent);
@@ -87,7 +87,8 @@ class Roster {
   bool keep_early(std::string_view name, LamportTime ltime, bool leave);
   bool take_early(const LeaveIntent& intent);
   Row& add_absent(Member member, Status status);
-  void report_gone(const Row& row);
+  void report_gone(const Member& member);
+  void report_leave(Member member);
   void resend_leave_intents();
   void doubt_leave(const Row& row);
   void verify_leaves();

@@ -266,6 +266,97 @@ TEST_F(SerfSnapshot, MembersThatWentDuringARestartAreReported) {
   }
 }
 
+TEST_F(SerfSnapshot, AMemberThatTheClusterHasForgottenIsReportedOnceAsLeft) {
+  start_three();
+  n(3).stop();
+  n(2).stop();
+  pass(5min);
+  EXPECT_TRUE(n(1).force_leave("n2", true));
+  pass(1min);
+  for (const bool reports : {true, false}) {
+    start(3);
+    pass(10s);
+    EXPECT_EQ(std::ranges::count(events_of(3), "member-leave n2"), reports ? 1 : 0);
+    EXPECT_EQ(seen(3, 2).status, Status::none);
+  }
+}
+
+TEST_F(SerfSnapshot, AMemberThatMissesARestartOfAllIsReportedAsFailed) {
+  for (const int i : {1, 2, 3}) {
+    options.snapshot_path = path + name(i);
+    start(i);
+    if (i > 1) join(i);
+  }
+  pass(10s);
+  nodes.clear();
+  for (const int i : {1, 2}) {
+    options.snapshot_path = path + name(i);
+    start(i);
+  }
+  pass(30s);
+  for (const int i : {1, 2}) EXPECT_EQ(seen(i, 3).status, Status::failed);
+}
+
+TEST_F(SerfSnapshot, AMemberThatMovedDuringARestartLeavesItsOldAddress) {
+  start_three();
+  n(3).stop();
+  n(2).stop();
+  pass(5min);
+  options = {};
+  start(4, "n2");
+  join(4);
+  options.snapshot_path = path;
+  start(3);
+  pass(10s);
+  Texts moves;
+  while (const auto event = n(3).next_event()) {
+    if (event->members.at(0).name == "n2")
+      moves.push_back(text_of(*event) + " " + ip_to_string(event->members[0].endpoint));
+  }
+  EXPECT_EQ(moves, (Texts{"member-leave n2 10.0.0.2", "member-join n2 10.0.0.4"}));
+}
+
+TEST_F(SerfSnapshot, ADepartureThatIsBeingCoalescedIsReportedAfterACrash) {
+  for (const bool leaves : {false, true}) {
+    nodes.clear();
+    options = {.member_coalescing = {1min, 1min}};
+    write_file(path, "");
+    start_three();
+    pass(1min);
+    EXPECT_TRUE(!leaves || n(2).leave(20s));
+    n(2).stop();
+    pass(30s);
+    ASSERT_EQ(seen(3, 2).status, leaves ? Status::left : Status::failed);
+    const std::string at_crash = read_file(path);
+    n(3).stop();
+    write_file(path, at_crash);
+    for (const int reports : {1, 0}) {
+      start(3);
+      pass(2min);
+      EXPECT_EQ(std::ranges::count(events_of(3), leaves ? "member-leave n2" : "member-failed n2"),
+                reports);
+    }
+  }
+}
+
+TEST_F(SerfSnapshot, EventsSentDuringTheLeaveKeepTheirOrder) {
+  start_three();
+  events_of(3);
+  SerfAsync::leave_for_restart(n(3), {}, [](const Result<void>&) {});
+  Texts sent;
+  for (const char* payload : {"1", "2", "3", "4", "5", "6"}) {
+    EXPECT_TRUE(n(1).event("deploy", payload));
+    sent.push_back(std::string{"user deploy "} + payload);
+    pass(250ms);
+  }
+  Texts read = events_of(3);
+  start(3);
+  pass(1min);
+  std::ranges::copy(events_of(3), std::back_inserter(read));
+  std::erase_if(read, [](const std::string& text) { return !text.starts_with("user "); });
+  EXPECT_EQ(read, sent);
+}
+
 TEST_F(SerfSnapshot, AFailedMemberStaysListedAndIsNotReportedAgain) {
   start_three();
   const Tags tags{{"role", "web"}, {"any\ntext", "\xff \r"}};
