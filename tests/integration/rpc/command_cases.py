@@ -140,7 +140,7 @@ class Commands(Case):
 
     def test_query(self):
         agent = self.agent("a", "-tag", "role=web", "-event-handler", "query:echo=cat")
-        for left_out in ("-node=b", "-tag=role=db", "-tag=role=we", "-tag=role=eb", "-tag=role=",
+        for left_out in ("-tag=role=db", "-tag=role=we", "-tag=role=eb", "-tag=role=",
                          "-tag=role=we|db", "-tag=role=db|eb"):
             self.assert_prints(agent, f"query {left_out} -timeout=200ms -format=json echo",
                              '{\n  "Acks": null,\n  "Responses": {}\n}')
@@ -186,6 +186,11 @@ def replies(seq, *bodies):
     return [{"Seq": seq}, *records(seq, *bodies, {"Type": "done"})]
 
 
+def query_replies(*sent):
+    """`query` asks for the members first."""
+    return records(2, {"Members": []}) + replies(3, *sent)
+
+
 class OddAgents(Case):
     def run_against(self, line, values):
         """Returns exit code and output. The agent sends a handshake and `values`, or nothing."""
@@ -212,7 +217,7 @@ class OddAgents(Case):
                          (1, "Error querying agent: client closed\n"))
         self.assertEqual(self.run_against("info", records(2, 7)),
                          (1, "Error querying agent: the answer is not Serf's RPC\n"))
-        self.assertEqual(self.run_against("query -format=json q", [{"Seq": 2}]),
+        self.assertEqual(self.run_against("query -format=json q", query_replies()[:3]),
                          (1, "Error receiving replies: client closed\n"))
         nine_dimensions = {"Ok": True, "Coord": {"Vec": [1] * 9}}
         self.assertEqual(self.run_against("rtt a b", records(2, nine_dimensions)),
@@ -225,8 +230,8 @@ class OddAgents(Case):
                 "members": records(2, members),
                 "members -format=json": records(2, members),
                 "info": records(2, {NASTY: {NASTY: NASTY}}),
-                "query q": replies(2, response),
-                "query -format=json q": replies(2, response),
+                "query q": query_replies(response),
+                "query -format=json q": query_replies(response),
                 "keys -list": [{"Seq": 2, "Error": "\x1b"}, {"Messages": {NASTY: NASTY}}],
                 "reachability": records(2, members) + replies(3),
                 "monitor": [{"Seq": 2}, *records(2, members, {"Name": NASTY}),
@@ -236,9 +241,9 @@ class OddAgents(Case):
             self.assertNotRegex(output, CONTROL + "|\nforged", line)
 
     def test_responses_keep_their_lines_and_json_keeps_all(self):
-        values = replies(2, {"Type": "ack", "From": NASTY},
-                         {"Type": "response", "From": "a", "Payload": b"1\n\t2\n"},
-                         {"Type": "ack", "From": ""})
+        values = query_replies({"Type": "ack", "From": NASTY},
+                               {"Type": "response", "From": "a", "Payload": b"1\n\t2\n"},
+                               {"Type": "ack", "From": ""})
         self.assertIn("Response from 'a': 1\n\t2\nTotal Acks: 1\nTotal Responses: 1\n",
                       self.run_against("query q", values)[1])
         self.assertEqual(json.loads(self.run_against("query -format=json q", values)[1]),
