@@ -43,7 +43,8 @@ class StoredKeys(unittest.TestCase):
                     env={"CREDENTIALS_DIRECTORY": "."}) as c):
             for name in "bc":
                 a.wait_for_status(name)
-            self.assertEqual(list(a.folder.glob("home/*/keys-*")), [])
+            for path in a.folder.glob("home/*/*"):
+                self.assertNotIn(OLD, path.read_text())
             rotate(a)
             for agent in (a, b, c):
                 agent.stop(signal.SIGKILL)
@@ -74,25 +75,39 @@ class StoredKeys(unittest.TestCase):
                 restart(a, flag)
                 self.assertEqual(keys_of(a), [NEW])
 
-    def test_a_new_name_port_or_snapshot_undoes_no_rotation(self):
-        for first in ([], ["-snapshot=old/snapshot"]):
-            with Agent("a", *first, env={"GOSSIPOD_KEY": OLD}, files={"old/file": ""}) as a:
+    def test_an_agent_that_has_lost_its_stored_keys_refuses_a_removed_one(self):
+        for before, after in (([], ["-node=b"]), ([], ["-bind", free_address()]),
+                              (["-snapshot=s"], ["-snapshot=t"]), (["-snapshot=s"], []),
+                              (["-keyring-file=ring"], ["-keyring-file=other"]),
+                              (["-keyring-file=ring"], [])):
+            with self.subTest((before, after)), Agent("a", env={"GOSSIPOD_KEY": OLD}) as a:
+                a.stop()
+                if "-snapshot=s" in before:  # or the file in the state folder would stay in use
+                    shutil.rmtree(a.folder / "home")
+                a.flags = before
+                a.start()
                 rotate(a)
-                a.name, a.address = "b", free_address()
-                restart(a, "-snapshot=snapshot")
+                a.stop()
+                a.flags = after
+                a.start(ready=False)
+                self.assertEqual(a.wait(), 1)
+                self.assertRegex(a.output(), "was removed by a key rotation.*removed-keys")
+                a.env["GOSSIPOD_KEY"] = NEW
+                a.start()
                 self.assertEqual(keys_of(a), [NEW])
-                shutil.rmtree(a.folder / "old")
-                restart(a)
-                rotate(a, NEW, THIRD)
-                a.name = "c"
-                restart(a, "-snapshot=/dev/null")
-                self.assertEqual(keys_of(a), [THIRD])
 
-    def test_a_rotation_of_other_keys_on_the_host_does_not_count(self):
+    def test_a_rotation_does_not_affect_another_cluster_on_the_host(self):
+        with Agent("a", "-encrypt", OLD) as a, Agent("b", "-encrypt", OLD, env=a.env) as b:
+            rotate(a)
+            restart(b)
+            self.assertEqual(keys_of(b), [OLD])
+
+    def test_a_key_that_was_installed_again_is_not_refused(self):
         with Agent("a", "-encrypt", OLD) as a:
             rotate(a)
-            with Agent("b", "-encrypt", THIRD, env=a.env) as b:
-                self.assertEqual(keys_of(b), [THIRD])
+            rotate(a, NEW, OLD)
+            restart(a, "-encrypt", OLD, "-node=b")
+            self.assertEqual(keys_of(a), [OLD])
 
     def test_a_keyring_file_counts_until_a_key_is_new(self):
         with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OLD}) as a:

@@ -48,6 +48,13 @@ class StoredTags(unittest.TestCase):
             self.assertEqual(json.loads(a.read("t")), {"health": "failing"})
             self.assertEqual(list(a.folder.glob("home/gossipod/client-tags*")), [])
 
+    def test_an_existing_tags_file_takes_over_the_changes(self):
+        with Agent("a", "-snapshot=s", "-tags-file=t",
+                   files={"s.client-tags": STORED, "t": {"role": "primary", "rack": "7"}}) as a:
+            tags = {"role": "standby", "health": "failing", "rack": "7"}
+            self.assertEqual(a.members()["a"]["tags"], tags)
+            self.assertEqual(json.loads(a.read("t")), tags)
+
     def test_tags_can_change_on_a_host_without_a_state_folder(self):
         for home in ("", "/dev/null"):
             with Agent("a", env={"HOME": home, "XDG_STATE_HOME": "", "STATE_DIRECTORY": ""}) as a:

@@ -95,16 +95,17 @@ Result<StoredKeys> KeyStore::read() const {
       fmt::format("{}. Deleting the file returns to the {}", stored.error().detail, source)};
 }
 
-Result<void> KeyStore::write(KeySpan keys, const std::vector<std::string>& held_before) const {
+Result<void> KeyStore::write(KeySpan keys, const Changes& changes) const {
   if (path_.empty()) return Error{Errc::system, "", "there is no state folder"};
   create_folder_of(path_);
   const auto lock = content_ == Content::keys ? lock_own_file(path_) : runtime::Fd{};
   if (!lock) return lock.error();
 
   std::vector<std::string> held = read().value_or(StoredKeys{}).held;
-  for (const auto& ids : {held_before, configured_, key_ids(keys)}) {
+  for (const auto& ids : {changes.add, configured_, key_ids(keys)}) {
     for (const std::string& id : ids) remember_key(held, id);
   }
+  for (const std::string& id : changes.forget) std::erase(held, id);
   std::vector<std::string> texts;
   if (content_ == Content::keys) {
     for (const auto& key : keys) texts.push_back(to_base64(key));

@@ -33,15 +33,19 @@ class KeyStore {
  public:
   enum class Content : std::uint8_t { keys, only_ids };
 
+  // Of the list of held keys.
+  struct Changes {
+    std::vector<std::string> add;
+    std::vector<std::string> forget;
+  };
+
   // `path` is empty if there is no place for the file.
   KeyStore(std::string path, const Keyring& configured, Content content = Content::keys);
 
   [[nodiscard]] bool exists() const;
   // Returns nothing unless the stored keyring has held every configured key.
   [[nodiscard]] Result<StoredKeys> read() const;
-  // Also records the ids in `held_before`.
-  [[nodiscard]] Result<void> write(KeySpan keys,
-                                   const std::vector<std::string>& held_before = {}) const;
+  [[nodiscard]] Result<void> write(KeySpan keys, const Changes& changes = {}) const;
 
  private:
   std::string path_;

@@ -1,11 +1,12 @@
 #include "app/agent/config/member_keys.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <utility>
 
-#include "app/agent/config/key_search.h"
+#include "app/agent/config/removed_keys.h"
 #include "runtime/posix/keyring_file.h"
 
 namespace gossipod::app::agent {
@@ -19,39 +20,38 @@ bool contains_all(const Keyring& keyring, const Keyring& keys) {
 std::string ignored_key_notice(const KeyPlaces& places, const std::string& file) {
   return fmt::format(
       "{} is ignored, because the keyring file '{}' exists and does not contain it. That is normal "
-      "after a key rotation; to use this key instead, delete the file and restart",
+      "after a key rotation; configure the current key to end this warning",
       places.source, file);
 }
 
-Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& places,
-                                 bool read_only) {
+Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& places) {
   const KeyStore store{places.store, configured};
-  MemberKeys member{configured, {}, {}};
-  member.writer = [store, path = places.store, option = places.option](KeySpan keys) {
-    Result<void> written = store.write(keys);
-    if (written) {
-      link_key_store(path);
-      return written;
-    }
-    return Result<void>{
-        Error{Errc::system, written.error().field,
-              fmt::format("{}; a restart would undo the change, so set {} to a writable file",
-                          written.error().detail, option)}};
-  };
-  if (configured.empty()) return member;
-
-  const auto stored = store.read();
+  const auto stored = configured.empty() ? StoredKeys{} : store.read();
   if (!stored) return stored.error();
-  const bool has_own = !stored->keys.empty();
-  if (has_own) member.keys = stored->keys;
-  const auto rotation = find_rotation(member.keys, has_own ? places.store : "");
-  if (rotation) member.keys = rotation->stored.keys;
-  // The other store may belong to a folder that is about to be deleted.
-  if (rotation && !read_only && store.write(member.keys, rotation->stored.held))
-    link_key_store(places.store);
+  MemberKeys member{stored->keys.empty() ? configured : stored->keys, {}, {}};
   if (!contains_all(member.keys, configured))
-    member.notice = ignored_key_notice(places, rotation ? rotation->path : places.store);
+    member.notice = ignored_key_notice(places, places.store);
+  member.writer = [store, option = places.option](KeySpan keys) -> Result<void> {
+    if (const auto written = store.write(keys); !written) {
+      return Error{Errc::system, written.error().field,
+                   fmt::format("{}; a restart would undo the change, so set {} to a writable file",
+                               written.error().detail, option)};
+    }
+    record_removed_keys(store, keys);
+    return {};
+  };
   return member;
+}
+
+// For a member that has no stored keys. An empty store then shows that it has run with this key.
+Result<void> check_first_start(const Keyring& configured, const KeyPlaces& places, bool read_only) {
+  const KeyStore store{places.store, configured};
+  const bool has_file = !places.keyring_file.empty();
+  if (configured.empty() || store.exists() || (has_file && has_content(places.keyring_file)))
+    return {};
+  auto allowed = check_not_removed(configured, places.source);
+  if (allowed && !read_only && !has_file) static_cast<void>(store.write({}));
+  return allowed;
 }
 
 // Serf's format has no room for the ids of earlier keys, so a second file has them. Where that
@@ -63,9 +63,14 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   if (!keys) return keys.error();
   const KeyStore history{path + ".held", configured, KeyStore::Content::only_ids};
   MemberKeys member{*std::move(keys), {}, {}};
-  member.writer = [history, path](KeySpan changed) {
+  member.writer = [history, path, store = places.store](KeySpan changed) {
     Result<void> written = runtime::write_keyring_file(path, changed);
-    return written && history.exists() ? history.write(changed) : written;
+    if (!written) return written;
+    unlink(store.c_str());  // it is outdated now
+    if (!history.exists()) return written;
+    written = history.write(changed);
+    record_removed_keys(history, changed);
+    return written;
   };
   if (configured.empty()) return member;
 
@@ -75,8 +80,10 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   if (lacks_key && history.exists() && known->held.empty() && member.keys != first) {
     // The file stays as it is until the next change, so that a mistake can be undone.
     member.keys = first;
-    member.notice = fmt::format("the keyring file '{}' is ignored, because it has never held {}",
-                                path, places.source);
+    member.notice = fmt::format(
+        "the keyring file '{}' is ignored, because it has never held {}. The next key change "
+        "overwrites it",
+        path, places.source);
     return member;
   }
   if (lacks_key) member.notice = ignored_key_notice(places, path);
@@ -88,9 +95,12 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
 }  // namespace
 
 Result<MemberKeys> member_keys(const Keyring& configured, const KeyPlaces& places, bool read_only) {
-  const bool has_file = !places.keyring_file.empty();
-  auto stored = keys_of_store(configured, places, read_only || has_file);
-  if (!stored || !has_file) return stored;
+  if (places.refuses_removed_keys) {
+    if (const auto allowed = check_first_start(configured, places, read_only); !allowed)
+      return allowed.error();
+  }
+  auto stored = keys_of_store(configured, places);
+  if (!stored || places.keyring_file.empty()) return stored;
   // A new keyring file starts with the stored keys, so that naming one undoes no rotation.
   return keys_of_named_file(configured, stored->keys, places, read_only);
 }

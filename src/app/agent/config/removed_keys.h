@@ -1,24 +1,18 @@
-// Finds a key rotation that another key store of this user has recorded, so that a removed key does
-// not return when a member's name, port or snapshot changes.
+// The ids of the keys that rotations have removed, in one file of the state folder. An agent that
+// no longer finds its stored keys, because a name, port or path has changed, would otherwise return
+// to the configured key that its cluster has removed.
 #pragma once
 
-#include <optional>
-#include <string>
+#include <string_view>
 
 #include "app/agent/config/key_store.h"
 
 namespace gossipod::app::agent {
 
-struct FoundKeys {
-  std::string path;
-  StoredKeys stored;
-};
+// Call after `store` has recorded `keys`. Does nothing without a writable state folder.
+void record_removed_keys(const KeyStore& store, KeySpan keys);
 
-// The newest store that was written after the file `own`, has held all of `keys`, and has removed
-// one of them or has another primary key.
-[[nodiscard]] std::optional<FoundKeys> find_rotation(const Keyring& keys, const std::string& own);
-
-// Lets find_rotation() find a store outside the state folder, if that folder is writable.
-void link_key_store(const std::string& path);
+// Fails if one of the keys was removed. `source` says where they come from.
+[[nodiscard]] Result<void> check_not_removed(const Keyring& keys, std::string_view source);
 
 }  // namespace gossipod::app::agent

@@ -19,10 +19,10 @@ std::vector<Setting> own_settings() {
       {"node_name", &S::node_name, common, "node NAME",
        "Member name, unique in the cluster; the host name if not set"},
       {"bind", &S::bind, common, "bind ADDRESS",
-       "Gossip address, UDP and TCP; the port defaults to that of bind"},
+       "Gossip address, UDP and TCP; the port defaults to 7946"},
       {"advertise", &S::advertise, common, "advertise ADDRESS",
-       "Address that other members connect to, if it is not the bound one; the port defaults to "
-       "7946"},
+       "Address that other members connect to, if it differs from bind; the port defaults to "
+       "the bound one"},
       {"start_join", &S::start_join, common, "join SEEDS",
        "Seeds to join at startup: HOST[:PORT], dnssrv+SERVICE, file:PATH or exec:COMMAND. The "
        "agent exits if none answers; its own address counts as an answer"},

@@ -17,6 +17,10 @@ namespace {
 
 constexpr unsigned tags_file_mode = 0600;
 
+bool is_missing(const std::string& path) {
+  return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
+}
+
 // A file must exist before it can be bind-mounted, so people create an empty one.
 bool is_empty_file(const std::string& path) {
   struct stat status {};
@@ -42,7 +46,7 @@ Result<Keyring> keyring_of(const JsonValue& list, const std::string& path) {
 }
 
 Result<Keyring> open_keyring_file(const std::string& path, const Keyring& first, bool read_only) {
-  if (!first.empty() && (is_missing(path) || is_empty_file(path))) {
+  if (!first.empty() && !has_content(path)) {
     if (read_only) return first;
     const auto written = runtime::write_keyring_file(path, first);
     if (!written) return written.error();
@@ -65,9 +69,7 @@ Result<void> write_tags_file(const std::string& path, const serf::Tags& tags) {
   return runtime::replace_file(path, json_text(tags), tags_file_mode);
 }
 
-bool is_missing(const std::string& path) {
-  return access(path.c_str(), F_OK) != 0 && errno == ENOENT;
-}
+bool has_content(const std::string& path) { return !is_missing(path) && !is_empty_file(path); }
 
 bool is_read_only(const std::string& path) {
   struct stat status {};

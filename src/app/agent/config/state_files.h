@@ -20,7 +20,8 @@ using Keyring = std::vector<std::vector<std::uint8_t>>;  // the primary first
 [[nodiscard]] Result<serf::Tags> read_tags_file(const std::string& path);
 Result<void> write_tags_file(const std::string& path, const serf::Tags& tags);
 
-[[nodiscard]] bool is_missing(const std::string& path);
+// False for a missing or empty file.
+[[nodiscard]] bool has_content(const std::string& path);
 // Whether the file exists and can be neither overwritten nor replaced.
 [[nodiscard]] bool is_read_only(const std::string& path);
 // Formats an error in one of these files as Serf does.

@@ -56,23 +56,24 @@ Result<StoredTags> TagStore::read() const {
 }
 
 Result<serf::Tags> TagStore::restore(const serf::Tags& configured) const {
-  if (has_tags_file()) return read_tags_file(tags_file_);
+  const auto base = tags_file_.empty() ? configured : read_tags_file(tags_file_);
+  if (!base) return base;
   const auto stored = read();
   if (!stored) return stored.error();
-  return stored->reconfigured(configured).tags;
+  return stored->reconfigured(*base).tags;
 }
 
 Result<void> TagStore::commit(const serf::Tags& configured) const {
-  if (has_tags_file() || access(path_.c_str(), F_OK) != 0) return {};
+  if (access(path_.c_str(), F_OK) != 0) return {};
   const auto stored = read();
-  if (!stored) return stored.error();
-  if (tags_file_.empty() && stored->configured == configured) return {};
-  auto written = write(stored->reconfigured(configured));
-  if (written && !tags_file_.empty()) unlink(path_.c_str());
-  return written;
+  const auto tags = restore(configured);
+  if (!stored || !tags) return stored ? tags.error() : stored.error();
+  if (tags_file_.empty())
+    return stored->configured == configured ? Result<void>{} : write({configured, *tags});
+  if (write({configured, *tags}))
+    unlink(path_.c_str());  // a read-only tags file leaves them where they are
+  return {};
 }
-
-bool TagStore::has_tags_file() const { return !tags_file_.empty() && !is_missing(tags_file_); }
 
 Result<void> TagStore::write(const StoredTags& stored) const {
   if (!tags_file_.empty()) return write_tags_file(tags_file_, stored.tags);

@@ -23,7 +23,7 @@ class TagStore {
  public:
   explicit TagStore(const Settings& settings);
 
-  // Returns the tags to start with. A missing tags file takes over the stored ones.
+  // Returns the tags to start with. A new tags file takes over the stored ones.
   [[nodiscard]] Result<serf::Tags> restore(const serf::Tags& configured) const;
   // Call once the start has succeeded. Forgets the changes that the configuration has overridden.
   [[nodiscard]] Result<void> commit(const serf::Tags& configured) const;
@@ -31,7 +31,6 @@ class TagStore {
 
  private:
   [[nodiscard]] Result<StoredTags> read() const;
-  [[nodiscard]] bool has_tags_file() const;
 
   std::string tags_file_;
   std::string path_;  // serves without a tags file; empty if nothing can be stored
