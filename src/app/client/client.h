@@ -71,10 +71,16 @@ class Client {
     return response;
   }
 
+  // Fails if the request has a secret that this listener must not get.
+  template <class Request>
+  [[nodiscard]] Result<void> may_send(const Request& request) const {
+    if (distrust_ && has_secret(request)) return *distrust_;
+    return {};
+  }
   // Returns the request's sequence number.
   template <class Request>
   Result<std::uint64_t> send(const Request& request) {
-    if (distrust_ && has_secret(request)) return *distrust_;
+    if (const auto allowed = may_send(request); !allowed) return allowed.error();
     const rpc::RequestHeader header{std::string{Request::command}, ++seq_};
     if (const auto sent = write(rpc::encode(header, request)); !sent) return sent.error();
     return seq_;

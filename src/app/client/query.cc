@@ -109,7 +109,8 @@ int run_query(Invocation& invocation) {
   auto client = invocation.connect();
   if (!client) return 1;
   client->catch_interrupt();
-  const auto known = client->call(rpc::MembersRequest{});
+  const auto allowed = client->may_send(request);
+  const auto known = allowed ? client->call(rpc::MembersRequest{}) : allowed.error();
   if (!known) return fail("Error sending query", known.error());
   std::set<std::string> silent = expected_recipients(request, known->members);
   if (const auto sent = client->call(request); !sent)
