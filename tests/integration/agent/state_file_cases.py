@@ -124,13 +124,14 @@ class StateFiles(unittest.TestCase):
 
 
 class KeySources(unittest.TestCase):
-    def test_a_corrected_key_is_reported(self):
+    def test_a_corrected_key_is_used_and_reported(self):
         with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": KEYS[0]}) as a:
             self.assertNotIn("Warning", a.output())
             a.stop()
             a.env["GOSSIPOD_KEY"] = KEYS[1]
             a.start()
-            self.assertRegex(a.output(), "Warning: .*GOSSIPOD_KEY.* ignored.*keyring file 'ring'")
+            self.assertRegex(a.output(), "Warning: .*file 'ring' is ignored.*GOSSIPOD_KEY")
+            self.assertIn(KEYS[1], a.ask("keys", "-list").stdout)
             self.assertNotIn(KEYS[1], a.output())
 
     def test_an_empty_keyring_file_is_filled(self):

@@ -134,7 +134,7 @@ def queries(scenario):
     scenario.run(a, "query -timeout=1s -no-ack -tag role=db echo hi", until="Responses: 1")
     scenario.run(a, "query -timeout=1s -no-ack -tag role=db|none echo hi", until="Responses: 1")
     scenario.run(a, "query -timeout=1s -node b -relay-factor 1 -format json echo <hi>", until="hi")
-    scenario.run(a, "query -timeout=100ms -node nobody -format json echo")
+    scenario.run(a, "query -timeout=100ms -tag role=nobody -format json echo")
     scenario.run(a, "reachability -verbose", until="Successfully")
 
 

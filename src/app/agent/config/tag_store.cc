@@ -57,7 +57,7 @@ Result<StoredTags> TagStore::read() const {
 
 Result<serf::Tags> TagStore::restore(const serf::Tags& configured) const {
   const auto base = tags_file_.empty() ? configured : read_tags_file(tags_file_);
-  if (!base) return base;
+  if (!base) return base.error();
   const auto stored = read();
   if (!stored) return stored.error();
   return stored->reconfigured(*base).tags;
@@ -66,12 +66,13 @@ Result<serf::Tags> TagStore::restore(const serf::Tags& configured) const {
 Result<void> TagStore::commit(const serf::Tags& configured) const {
   if (access(path_.c_str(), F_OK) != 0) return {};
   const auto stored = read();
-  const auto tags = restore(configured);
-  if (!stored || !tags) return stored ? tags.error() : stored.error();
+  if (!stored) return stored.error();
   if (tags_file_.empty())
-    return stored->configured == configured ? Result<void>{} : write({configured, *tags});
-  if (write({configured, *tags}))
-    unlink(path_.c_str());  // a read-only tags file leaves them where they are
+    return stored->configured == configured ? Result<void>{}
+                                            : write(stored->reconfigured(configured));
+  // If the tags file is read-only, the changes stay where they are.
+  const auto tags = restore(configured);
+  if (tags && write_tags_file(tags_file_, *tags)) unlink(path_.c_str());
   return {};
 }
 
