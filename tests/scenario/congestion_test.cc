@@ -126,6 +126,20 @@ TEST_F(Congestion, TheRateSettlesBehindAPolicer) {
   }
 }
 
+// The burst allowance hides the first seconds above the policer's rate.
+TEST_F(Congestion, TheRatePassesThatOfAPolicerInSmallSteps) {
+  const Path path{800, 0, 0, 1};
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    start_on(path, seed);
+    world->loop().set_bottlenecks(world->address_of(0),
+                                  {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+    overload(path, 1, 10s);
+    double worst = 0;
+    for (int second = 0; second < 30; ++second) worst = std::max(worst, overload(path, 1, 1s).loss);
+    EXPECT_LT(worst, 0.25) << seed;
+  }
+}
+
 TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthers) {
   const Path offered{800, 0, 2, 3};
   start_on(offered);

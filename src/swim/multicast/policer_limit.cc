@@ -14,7 +14,7 @@ constexpr double period_bytes_min = 12 << 10;
 constexpr double limit_min = 12 << 10;  // bytes per second
 // Fewer may be an outage, or the search for a frame size that passes.
 constexpr int lossy_periods_min = 4;
-constexpr double suspicious_loss = 0.08;  // half of it once there is a limit
+constexpr double suspicious_loss = 0.08;  // half of it with a limit or an overload
 constexpr double moderate_loss_max = 0.2;
 constexpr double random_loss_max = 0.7;
 constexpr Duration tolerance = 30s;  // for loss that a limit did not reduce
@@ -22,6 +22,9 @@ constexpr Duration tolerance = 30s;  // for loss that a limit did not reduce
 constexpr double headroom = 0.9;
 constexpr double remaining_share_min = 0.4;  // very heavy loss is measured only roughly
 constexpr double first_growth = 0.02;        // doubles with each clean period
+// A burst allowance hides the first periods above a policer's rate, so growth is slow near it.
+constexpr double near_growth_max = 0.08;
+constexpr double near_rate_ratio = 1.25;
 
 }  // namespace
 
@@ -53,13 +56,14 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
     lossy_periods_ = lossy_periods_min;
   }
   const bool is_limited = ended.limited || ended.overloaded;
-  const bool is_lossy = loss > random_loss_max || (loss >= loss_min(now) && is_limited);
+  const bool is_lossy =
+      loss > random_loss_max || (loss >= loss_min(now, ended.overloaded) && is_limited);
   if (!is_lossy) return on_clean_period(rate);
   on_lossy_period(now, rate, loss);
 }
 
-double PolicerLimit::loss_min(TimePoint now) const {
-  const double least = has_limit() ? suspicious_loss / 2 : suspicious_loss;
+double PolicerLimit::loss_min(TimePoint now, bool is_overloaded) const {
+  const double least = has_limit() || is_overloaded ? suspicious_loss / 2 : suspicious_loss;
   return now < tolerant_until_ ? std::max(least, 1.5 * tolerated_loss_) : least;
 }
 
@@ -94,12 +98,14 @@ void PolicerLimit::on_lossy_period(TimePoint now, double rate, double loss) {
   const bool is_first = !has_limit();
   limit_ = std::max(headroom * rate * std::max(1 - loss, remaining_share_min), limit_min);
   if (is_first) first_limit_ = limit_;
+  policed_rate_ = limit_ / headroom;
   growth_ = 0;
 }
 
 void PolicerLimit::on_clean_period(double rate) {
   lossy_periods_ = 0;
-  growth_ = std::clamp(2 * growth_, first_growth, 1.0);
+  const bool is_near = limit_ < near_rate_ratio * policed_rate_;
+  growth_ = std::clamp(2 * growth_, first_growth, is_near ? near_growth_max : 1.0);
   // The limit is too low if something else had reduced the rate in the period before it.
   const double recovered = std::min(2 * limit_, headroom * proven_rate_);
   limit_ = limit_ < 4 * rate ? std::max(limit_ * (1 + growth_), recovered) : unlimited;

@@ -38,7 +38,7 @@ class PolicerLimit {
   };
 
   [[nodiscard]] bool has_limit() const { return limit_ < unlimited; }
-  [[nodiscard]] double loss_min(TimePoint now) const;
+  [[nodiscard]] double loss_min(TimePoint now, bool is_overloaded) const;
   bool is_ineffective(double loss);  // call once per period
   void tolerate(TimePoint now, double loss);
   void on_lossy_period(TimePoint now, double rate, double loss);
@@ -48,6 +48,7 @@ class PolicerLimit {
   double limit_ = unlimited;
   double first_limit_ = 0;
   double proven_rate_ = 0;   // the most that the last lossy periods have delivered
+  double policed_rate_ = 0;  // delivered before the last reduction
   double growth_ = 0;        // of the limit, in the last period
   TimePoint lossy_since_{};  // the first of the periods that led to the limit
   int lossy_periods_ = 0;    // in a row
