@@ -56,6 +56,19 @@ TEST_F(OrphanedBacklog, MessagesOfManyFragmentsArePassedOnOverANarrowPath) {
   }
 }
 
+TEST_F(OrphanedBacklog, ItIsKeptForAMemberThatAnswersButGetsNoData) {
+  for (std::uint64_t seed = 1; seed <= 5; ++seed) {
+    start({.members = 3}, seed);
+    world->limit_datagrams(2, 300);
+    for (int i = 0; i < 300; ++i) ASSERT_TRUE(send(0, 1'000));
+    world->run_for(15s);
+    world->kill(0);
+    world->limit_datagrams(2, 65'536);
+    world->run_for(30s);
+    expect_exactly_once();
+  }
+}
+
 // Member 1 has discarded the older messages, because the sender had not reached member 2 for 5 s.
 TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
   start({.members = 3});
@@ -69,6 +82,7 @@ TEST_F(OrphanedBacklog, ItDoesNotWaitBehindMessagesThatNobodyHas) {
   world->kill(0);
   world->limit_datagrams(2, 65'536);
   world->run_for(5s);
+  EXPECT_GE(lacking(2), 17'000U);
   EXPECT_LE(lacking(2), 17'040U);
   world->run_for(1min);
   EXPECT_EQ(reported_by(2), lacking(2));

@@ -178,6 +178,7 @@ void Outbox::review(TimePoint now) {
   MessageIndex wanted_from = window_.end();
   MessageIndex in_use_from = window_.end();
   MessageIndex complete_to = window_.end();
+  MessageIndex repairable_from = window_.end();  // another receiver's path may work
   std::optional<MessageIndex> gossip_from;
   bool has_silent_member = false;
   reaches_all_ = recipients_.live() > 0;
@@ -195,6 +196,7 @@ void Outbox::review(TimePoint now) {
     if (one.is_live() ? !one.lacks_multicast() : now - one.gone_since() < multicast_notice_period) {
       complete_to = std::min(complete_to, one.acked());
     }
+    if (one.answers(now)) repairable_from = std::min(repairable_from, one.needs_from());
     if (one.holds_window(now)) {
       stable_ = std::min(stable_, one.needs_from());
     } else if (one.is_live() && !one.lacks_multicast()) {
@@ -209,6 +211,7 @@ void Outbox::review(TimePoint now) {
   announced_ = has_silent_member
                    ? std::min(stable_, window_.first_accepted_after(now - return_delay))
                    : stable_;
+  announced_ = std::min(announced_, std::max(repairable_from, window_.begin()));
   if (announced_ < stable_) review_by(now + stable_delay);
   needs_gossip_ = gossip_from.has_value();
   if (gossip_from) to_gossip_ = {std::max(to_gossip_.begin, *gossip_from), window_.end()};

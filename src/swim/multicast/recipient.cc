@@ -94,6 +94,10 @@ bool Recipient::holds_window(TimePoint now) const {
   return live_ && !lacks_multicast() && !(unresponsive && now - progress_at_ >= stall_timeout);
 }
 
+bool Recipient::answers(TimePoint now) const {
+  return live_ && confirmed_ && !(is_silent() && now - first_requested_at_ >= stall_timeout);
+}
+
 bool Recipient::is_catching_up(TimePoint now) const {
   return served_ && now - progress_at_ < multicast_retention;
 }

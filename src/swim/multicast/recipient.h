@@ -114,6 +114,8 @@ class Recipient {
   [[nodiscard]] bool lacks_multicast() const { return support.is_missing && needs_gossip(); }
   // True if the origin refuses new messages rather than drop those that this member lacks.
   [[nodiscard]] bool holds_window(TimePoint now) const;
+  // True if it answers requests, even if no frame with data reaches it.
+  [[nodiscard]] bool answers(TimePoint now) const;
   // True if its last progress is so recent that even the oldest messages are kept for it. It may
   // have been declared dead since.
   [[nodiscard]] bool is_catching_up(TimePoint now) const;
