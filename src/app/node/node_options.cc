@@ -41,7 +41,6 @@ void NodeArguments::declare(CLI::App& app) {
   };
   declare_group(true);
   app.get_option("--name")->default_str("the host name");
-  app.get_option("--bind")->required()->default_str("");
   app.add_option("--join", seeds_,
                  "Comma-separated seeds to join: HOST[:PORT], dnssrv+SERVICE, file:PATH or "
                  "exec:COMMAND. Repeatable")

@@ -21,7 +21,7 @@ namespace {
 
 constexpr auto no_command =
     "run: the command to start is missing; it follows \"--\", as in: "
-    "gossipod run --bind 127.0.0.1:7946 -- ./server --port 8080";
+    "gossipod run -- ./server --port 8080";
 
 Error option_error(std::string_view option, std::string why) {
   return {Errc::invalid_config, std::string{option}, std::move(why)};
@@ -50,14 +50,13 @@ void RunArguments::take_command(std::vector<std::string>& words) {
 
 std::string RunArguments::explain(const CLI::ParseError& error, std::string what) const {
   if (!command_.empty()) return what;
-  const auto code = static_cast<CLI::ExitCodes>(error.get_exit_code());
-  if (code == CLI::ExitCodes::RequiredError) return no_command;
-  if (code == CLI::ExitCodes::ExtrasError) what += "; the command to start follows \"--\"";
+  if (static_cast<CLI::ExitCodes>(error.get_exit_code()) == CLI::ExitCodes::ExtrasError)
+    what += "; the command to start follows \"--\"";
   return what;
 }
 
 void RunArguments::declare(CLI::App& app) {
-  app.footer("The service's command follows --: gossipod run --bind 127.0.0.1:7946 -- ./server");
+  app.footer("The service's command follows --: gossipod run -- ./server");
   node_.declare(app);
   fleet_.declare(app);
   add_optional(app, "--check", check_,

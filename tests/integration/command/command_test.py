@@ -79,7 +79,7 @@ class CommandLine(CommandStory):
         good = ["node", "--name", "a", "--bind", "127.0.0.1:0"]
         for arguments, blamed in (
                 (["node", "--name", "a\nb", "--bind", "127.0.0.1:0"], "--name"),
-                (["node", "--name", "a"], "--bind"),
+                (["node", "--name", "a", "--bind"], "--bind"),
                 (["node", "--name", "a", "--bind", "224.0.0.1:0"], "--bind"),
                 ([*good, "--nmae", "b"], "--nmae"),
                 ([*good, "stray"], "stray"),

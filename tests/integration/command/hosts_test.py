@@ -6,6 +6,7 @@ Each host is a network namespace in the sandbox. GOSSIPOD_PYTHON and GOSSIPOD_PY
 the interpreter and the package's folder; a build without the package sets neither.
 """
 
+import contextlib
 import itertools
 import os
 import pathlib
@@ -72,6 +73,16 @@ class Loopback(TwoHosts):
             self.assert_refused(OURS, "run", *flags, "--", "sleep", "1000")
         self.assert_refused(OURS, "run", "--fleet", *flags, "--", "sleep", "1000")
         self.assert_never_joined(remote)
+
+    def test_node_and_run_listen_on_loopback_by_default(self):
+        for words in (["node"], ["run", "--", "cat"], ["run", "--fleet", "--", "cat"]):
+            with contextlib.closing(Process([*self.on(0), OURS, *words], words[0])) as member:
+                def sockets():
+                    listed = subprocess.check_output([*self.on(0), "ss", "-Hlntu"], text=True)
+                    return [line.split()[4] for line in listed.splitlines()]
+                until(lambda: len(sockets()) >= 2, "it listens", member)
+                self.assertEqual(set(sockets()), {"127.0.0.1:7946"})
+        self.assert_refused(OURS, "node", f"--join={self.far}")
 
     def test_the_agent_exits(self):
         remote = self.remote()

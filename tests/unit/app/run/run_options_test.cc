@@ -67,8 +67,7 @@ TEST(RunOptions, TheCommandIsTakenAsItIs) {
 }
 
 TEST(RunOptions, ACommandThatIsMissingIsExplained) {
-  EXPECT_NE(complaint({}, {}).find("gossipod run --bind 127.0.0.1:7946 -- ./server"),
-            std::string::npos);
+  EXPECT_NE(complaint({}, {}).find("gossipod run -- ./server"), std::string::npos);
   EXPECT_EQ(complaint({}, {"--"}), complaint({}, {}));
   const std::string stray = complaint({"./server"}, {});
   EXPECT_NE(stray.find("./server"), std::string::npos) << stray;
