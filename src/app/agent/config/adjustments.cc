@@ -78,8 +78,7 @@ void adjust_addresses(Settings& settings) {
   // A broken metrics sink must not keep a host out of the cluster.
   for (const auto& [address, key] : {std::pair{&settings.statsd_addr, "statsd_addr"},
                                      {&settings.statsite_addr, "statsite_addr"}}) {
-    const auto parts = parse_host_port(address->starts_with(':') ? "0.0.0.0" + *address
-                                                                 : with_plain_host(*address));
+    const auto parts = split_address(*address);
     if (address->empty() ||
         (parts && parts->port && parts->name.empty() && !is_mistyped_ip(parts->host)))
       continue;
