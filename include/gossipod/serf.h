@@ -64,6 +64,9 @@ class GOSSIPOD_EXPORT Serf {
    public:
     // Blocks until the next reply. Returns nullopt once the query times out or the node stops.
     [[nodiscard]] std::optional<serf::Reply> next();
+    // After the last reply: the gossipod members whose response was too large, or did not arrive
+    // over TCP in time.
+    [[nodiscard]] std::vector<std::string> lost() const;
 
    private:
     friend class Impl;

@@ -362,11 +362,12 @@ bool Machine::admits_events() const {
 }
 
 Result<void> Machine::query(std::string_view name, std::string_view payload,
-                            const QueryOptions& options, Queries::OnReply on_reply) {
+                            const QueryOptions& options, Queries::OnReply on_reply,
+                            Queries::OnLost on_lost) {
   if (name.starts_with(internal_prefix) && (name != ping_query || !payload.empty())) {
     return Error{Errc::invalid_config, {}, "Queries cannot contain the '_serf_' prefix"};
   }
-  auto sent = queries_.ask(name, payload, options, std::move(on_reply));
+  auto sent = queries_.ask(name, payload, options, std::move(on_reply), std::move(on_lost));
   flush_broadcasters();
   return sent;
 }

@@ -61,7 +61,7 @@ class Machine final : private swim::Delegate {
   // True if only swim::Node::multicast_credit() limits events.
   [[nodiscard]] bool admits_events() const;
   Result<void> query(std::string_view name, std::string_view payload, const QueryOptions& options,
-                     Queries::OnReply on_reply);
+                     Queries::OnReply on_reply, Queries::OnLost on_lost = {});
   Result<void> respond(QueryId query, std::string_view payload) {
     return queries_.respond(query, payload);
   }

@@ -135,6 +135,7 @@ struct QueryResponse {
   static constexpr std::uint8_t type = 5;
   static constexpr std::uint32_t is_ack = 1;
   static constexpr std::uint32_t wants_receipt = 2, is_receipt = 4;  // see Receipts
+  static constexpr std::uint32_t is_notice = 8;  // of a response that does not fit a datagram
   LamportTime ltime = 0;
   std::uint32_t id = 0;
   std::string_view from{};

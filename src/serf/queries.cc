@@ -68,7 +68,7 @@ void Queries::merge(const State& state) {
 // --- Outgoing queries
 
 Result<void> Queries::ask(std::string_view name, std::string_view payload,
-                          const QueryOptions& options, OnReply on_reply) {
+                          const QueryOptions& options, OnReply on_reply, OnLost on_lost) {
   if (context_.options.protocol < 4) return Error{Errc::unsupported, {}, "Feature not supported"};
   // Without RE2, this member could not apply the filter to itself.
   if (!options.tags.empty()) {
@@ -111,12 +111,21 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
   } else if (auto sent = broadcaster_.send(message, query.ltime, deadline); !sent) {
     return sent;
   }
-  outgoing_[query.ltime] = {query.id, std::move(on_reply), internal ? message : ""};
-  context_.call_in(timeout, [this, ltime = query.ltime] {
-    outgoing_.extract(ltime).mapped().on_reply(std::nullopt);
-  });
+  outgoing_[query.ltime] = {query.id, std::move(on_reply), std::move(on_lost),
+                            internal ? message : ""};
+  context_.call_in(timeout, [this, ltime = query.ltime] { finish(ltime); });
   take(query, {}, Copy::of(Path::local, context_.now));
   return {};
+}
+
+void Queries::finish(LamportTime ltime) {
+  const Outgoing query = std::move(outgoing_.extract(ltime).mapped());
+  for (const std::string& member : query.noticed) {
+    if (query.replied.contains({member, false})) continue;
+    context_.drop("response", "that of " + member + " was too large, or did not arrive over TCP");
+    if (query.on_lost) query.on_lost(member);
+  }
+  query.on_reply(std::nullopt);
 }
 
 void Queries::repeat(LamportTime ltime, const Peer& to) {
@@ -138,6 +147,10 @@ void Queries::take(const QueryResponse& response) {
       response.payload.size() > limits::serf_response_bytes_max ||
       (sender == nullptr && query.replied.size() >= 2 * (roster_.size() + newcomers))) {
     return context_.drop("response", "too large, or not from a member");
+  }
+  if ((response.flags & QueryResponse::is_notice) != 0) {
+    if (sender != nullptr) query.noticed.emplace(response.from);
+    return;
   }
   const bool ack = (response.flags & QueryResponse::is_ack) != 0;
   Stats& stats = context_.stats;
@@ -237,6 +250,7 @@ Result<void> Queries::respond(QueryId query, std::string_view payload) {
   }
   if (found->second.answered) return Error{Errc::timed_out, {}, "response already sent"};
   if (payload.size() > limits::serf_response_bytes_max) {
+    send_notice(found->second);
     return exceeds_limit("response", limits::serf_response_bytes_max);
   }
   auto sent = reply(found->second, 0, payload);
@@ -258,6 +272,7 @@ Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
   }
   if (message.size() > limit) {
     if (!is_member(to)) return exceeds_limit("response", limit);
+    send_notice(query);
     send_over_tcp(to, as_bytes(message));
   } else if (query.sends_receipts && is_member(to)) {
     receipts_.send(response, *roster_.find(to.name), query.deadline);
@@ -268,6 +283,14 @@ Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
   const bool serf_would_send = message.size() <= context_.options.query_response_size_limit;
   if (query.relay_factor > 0 && serf_would_send && is_member(to)) relay(query, as_bytes(message));
   return {};
+}
+
+// Lets the source tell a lost response from a member that does not respond.
+void Queries::send_notice(const IncomingQuery& query) {
+  const QueryResponse notice{query.ltime, query.id, context_.config.name, QueryResponse::is_notice};
+  if (query.is_local) return take(notice);
+  if (query.sends_receipts && is_member({query.endpoint, query.source}))
+    receipts_.send(notice, *roster_.find(query.source), query.deadline);
 }
 
 void Queries::send_over_tcp(const Peer& member, Bytes message) {

@@ -42,13 +42,15 @@ class Queries {
  public:
   // Called for each reply, then with nullopt at the timeout. Never called from ask() or respond().
   using OnReply = std::function<void(std::optional<Reply>)>;
+  // Called just before the timeout, for each member that has responded in vain.
+  using OnLost = std::function<void(const std::string& member)>;
 
   // `on_query` receives the queries whose filters match this node.
   Queries(Context& context, Broadcaster& broadcaster, const Roster& roster,
           const Snapshot& snapshot, std::function<void(Event)> on_query);
 
   Result<void> ask(std::string_view name, std::string_view payload, const QueryOptions& options,
-                   OnReply on_reply);
+                   OnReply on_reply, OnLost on_lost = {});
   // Sends a running internal query to a member directly, because its gossip may have ended.
   void repeat(LamportTime ltime, const Peer& to);
   Result<void> respond(QueryId query, std::string_view payload);
@@ -69,13 +71,17 @@ class Queries {
   struct Outgoing {
     std::uint32_t id = 0;
     OnReply on_reply;
+    OnLost on_lost;
     std::string message;                               // of an internal query
     std::set<std::pair<std::string, bool>> replied{};  // sender, and whether it was an ack
+    std::set<std::string> noticed{};                   // the senders of notices
   };
 
+  void finish(LamportTime ltime);
   void run(const Query& query, const IncomingQuery& incoming);
   [[nodiscard]] bool passes(Bytes filter);
   Result<void> reply(const IncomingQuery& query, std::uint32_t flags, std::string_view payload);
+  void send_notice(const IncomingQuery& query);
   void send_over_tcp(const Peer& member, Bytes message);
   void relay(const IncomingQuery& query, Bytes response);
   void send_relayed(const Peer& to, Bytes message);

@@ -7,7 +7,7 @@
 namespace gossipod::serf {
 
 Receipts::Key Receipts::key_of(const QueryResponse& reply) {
-  return {reply.ltime, reply.id, (reply.flags & QueryResponse::is_ack) != 0};
+  return {reply.ltime, reply.id, reply.flags & kind_flags};
 }
 
 void Receipts::send(QueryResponse reply, const Member& source, TimePoint deadline) {
@@ -18,7 +18,7 @@ void Receipts::send(QueryResponse reply, const Member& source, TimePoint deadlin
 }
 
 void Receipts::confirm(const QueryResponse& reply, const Member& sender) {
-  const std::uint32_t flags = (reply.flags & QueryResponse::is_ack) | QueryResponse::is_receipt;
+  const std::uint32_t flags = (reply.flags & kind_flags) | QueryResponse::is_receipt;
   const std::string receipt = encode(QueryResponse{reply.ltime, reply.id, {}, flags});
   context_.node.send(context_.now, 0, {sender.endpoint, sender.name}, as_bytes(receipt));
 }

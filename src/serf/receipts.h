@@ -1,5 +1,5 @@
 // Receipts: makes the datagrams that answer a query survive packet loss. The query's source
-// confirms each ack and response, and their sender repeats them until then.
+// confirms each ack, response and notice, and their sender repeats them until then.
 #pragma once
 
 #include <cstdint>
@@ -22,7 +22,8 @@ class Receipts {
   void take(const QueryResponse& receipt) { unconfirmed_.erase(key_of(receipt)); }
 
  private:
-  using Key = std::tuple<LamportTime, std::uint32_t, bool>;  // the query, and true for its ack
+  static constexpr std::uint32_t kind_flags = QueryResponse::is_ack | QueryResponse::is_notice;
+  using Key = std::tuple<LamportTime, std::uint32_t, std::uint32_t>;  // the query, and kind_flags
   struct Unconfirmed {
     std::string source;
     Endpoint endpoint;

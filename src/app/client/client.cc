@@ -109,13 +109,12 @@ void Client::begin_endless_output() {
   output_ = STDOUT_FILENO;
 }
 
-Result<std::optional<rpc::QueryRecord>> Client::next_reply() {
+Result<rpc::QueryRecord> Client::next_reply() {
   if (const auto header = receive<rpc::ResponseHeader>(); !header) return header.error();
   auto record = receive<rpc::QueryRecord>();
-  if (!record) return record.error();
   // Serf may send replies without a sender just before "done".
-  if (record->type == "done" || record->from.empty()) return std::optional<rpc::QueryRecord>{};
-  return std::optional{*std::move(record)};
+  if (record && record->from.empty()) record->type = "done";
+  return record;
 }
 
 bool Client::body_follows(const rpc::ResponseHeader& header) {

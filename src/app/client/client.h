@@ -95,8 +95,8 @@ class Client {
     return value;
   }
 
-  // Returns the next reply to the latest query, or nullopt when the query has finished.
-  Result<std::optional<rpc::QueryRecord>> next_reply();
+  // Returns the next record of the latest query. The last one has the type "done".
+  Result<rpc::QueryRecord> next_reply();
 
  private:
   explicit Client(runtime::Fd socket) : socket_{std::move(socket)} {}

@@ -32,9 +32,9 @@ Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
   return filters;
 }
 
-// Removes the members that reply from `silent`.
+// Removes the members that reply from `silent`, and stores the agent's note in `omissions`.
 int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
-                 std::set<std::string>& silent) {
+                 std::set<std::string>& silent, std::string& omissions) {
   if (!json) print_line(fmt::format("Query '{}' dispatched", request.name));
   std::vector<std::string> acks;
   std::map<std::string, std::string> responses;
@@ -42,8 +42,11 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
     const auto next = client.next_reply();
     if (!next && next.error().code == Errc::cancelled) return 1;
     if (!next) return fail("Error receiving replies", next.error());
-    if (!*next) break;
-    const rpc::QueryRecord& reply = **next;
+    const rpc::QueryRecord& reply = *next;
+    if (reply.type == "done") {
+      omissions = reply.payload.bytes;
+      break;
+    }
     silent.erase(reply.from);
     if (!json) print_line(reply_text(reply));
     if (reply.type == "ack") {
@@ -115,8 +118,11 @@ int run_query(Invocation& invocation) {
   std::set<std::string> silent = expected_recipients(request, known->members);
   if (const auto sent = client->call(request); !sent)
     return fail("Error sending query", sent.error());
-  const int code = show_replies(*client, request, invocation.wants_json(), silent);
-  return code != 0 ? code : report_silent(invocation, request, std::move(silent));
+  std::string omissions;
+  if (const int code = show_replies(*client, request, invocation.wants_json(), silent, omissions))
+    return code;
+  const int code = report_silent(invocation, request, std::move(silent));
+  return omissions.empty() ? code : fail(escaped(omissions));
 }
 
 }  // namespace gossipod::app::client

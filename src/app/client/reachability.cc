@@ -57,8 +57,8 @@ int await_acks(Client& client, const NameSet& live, bool verbose) {
     const auto next = client.next_reply();
     if (!next && next.error().code == Errc::cancelled) return fail("Test interrupted");
     if (!next) return fail("Error receiving replies", next.error());
-    if (!*next) break;
-    const rpc::QueryRecord& reply = **next;
+    const rpc::QueryRecord& reply = *next;
+    if (reply.type == "done") break;
     if (reply.type != "ack") continue;
     last = elapsed();
     if (verbose) print_line(fmt::format("\tAck from '{}'", escaped(reply.from)));

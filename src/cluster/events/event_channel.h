@@ -163,6 +163,11 @@ class EventChannel {
 
   // --- Consumers
 
+  [[nodiscard]] bool closed() const {
+    const Lock lock{mutex_};
+    return closed_;
+  }
+
   [[nodiscard]] std::optional<Value> pop() { return take(Lock{mutex_}); }
 
   // The same, but it may reuse the memory of the previous value.

@@ -19,6 +19,7 @@ constexpr Duration no_timeout = Duration::max();
 
 struct Serf::Query::State {
   cluster::ReplyQueue replies{limits::serf_replies_bytes_max};
+  std::vector<std::string> lost;  // the loop writes it until it closes `replies`
   std::weak_ptr<Gossipod::Impl> node;
 };
 
@@ -64,7 +65,7 @@ class Serf::Impl {
     Query query;
     query.state_ = std::make_shared<Query::State>();
     query.state_->node = node_.impl_;
-    return {query, query.state_->replies};
+    return {query, query.state_->replies, query.state_->lost};
   }
 
  private:
@@ -202,6 +203,12 @@ std::optional<serf::Reply> Serf::Query::next() {
   const auto below = state_->node.lock();
   if (below == nullptr) return state_->replies.pop();
   return below->forked() ? std::nullopt : state_->replies.pop(below->loop(), Duration::max());
+}
+
+std::vector<std::string> Serf::Query::lost() const {
+  const auto below = state_->node.lock();
+  if ((below != nullptr && below->forked()) || !state_->replies.closed()) return {};
+  return state_->lost;
 }
 
 Result<void> Serf::respond(serf::QueryId query, std::string_view payload) {

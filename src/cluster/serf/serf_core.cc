@@ -153,12 +153,19 @@ void SerfCore::query(const PendingPointer<Serf::Query>& pending, const QueryHand
     // The queue closes when the state machine releases the callback, including at shutdown.
     const std::shared_ptr<ReplyQueue> replies{
         &handle.replies, [handle](auto*) { handle.replies.close(/*keep=*/true); }};
-    auto on_reply = [replies, &machine](std::optional<serf::Reply> reply) {
+    const auto on_lost = [replies, &lost = handle.lost](const std::string& member) {
+      lost.push_back(member);
+    };
+    auto on_reply = [replies, on_lost, &machine](std::optional<serf::Reply> reply) {
       if (!reply) return;
-      if (!replies->offer(*std::move(reply))) machine.on_overflow("response");
+      const std::string responder = reply->ack ? "" : reply->from;
+      if (!replies->offer(*std::move(reply))) {
+        machine.on_overflow("response");
+        if (!responder.empty()) on_lost(responder);
+      }
       replies->serve_waiters();
     };
-    const auto sent = machine.query(name, payload, options, std::move(on_reply));
+    const auto sent = machine.query(name, payload, options, std::move(on_reply), on_lost);
     return sent ? Result<Serf::Query>{handle.query} : sent.error();
   });
 }

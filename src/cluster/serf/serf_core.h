@@ -47,7 +47,8 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   // --- Commands, for Gossipod::Impl::call. After close() they fail with `stopped`.
   struct QueryHandle {
     Serf::Query query;
-    ReplyQueue& replies;  // owned by `query`
+    ReplyQueue& replies;             // owned by `query`
+    std::vector<std::string>& lost;  // likewise
   };
   // Completes with the value that `function` returns for the state machine.
   template <class T, class Function>

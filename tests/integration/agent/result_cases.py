@@ -5,6 +5,7 @@ import signal
 import unittest
 
 from support.agents import Agent
+from support.waiting import wait_until
 
 
 class Results(unittest.TestCase):
@@ -25,6 +26,24 @@ class Results(unittest.TestCase):
                     self.assertIn("Acks", json.loads(done.stdout))
                     error = f"No reply from {silent}; see gossipod members\n" if silent else ""
                     self.assertEqual((done.returncode, done.stderr), (1 if silent else 0, error))
+
+    def test_a_query_fails_while_the_agent_may_not_know_the_members(self):
+        def assert_incomplete(agent):
+            for flags in ([], ["-tag=role=db"], ["-no-ack"]):
+                done = agent.ask("query", "-timeout=200ms", *flags, "q", check=False)
+                self.assertEqual(done.returncode, 1, flags)
+                self.assertIn("Members may not have been asked", done.stderr)
+            agent.ask("query", "-timeout=200ms", f"-node={agent.name}", "q")
+
+        with Agent("a", "-retry-join=127.0.0.1:1") as a:
+            assert_incomplete(a)
+        with Agent("a") as a, Agent("b", "-snapshot=snapshot", "-join", a.address) as b:
+            wait_until(lambda: "alive: a " in b.read("snapshot"), "the snapshot lists the seed")
+            a.signal(signal.SIGSTOP)
+            b.signal(signal.SIGKILL)
+            b.wait()
+            with Agent("b", f"-snapshot={b.folder}/snapshot") as restarted:
+                assert_incomplete(restarted)
 
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:

@@ -139,12 +139,17 @@ class Scripts(unittest.TestCase):
     def test_a_response_is_whole_or_an_error(self):
         with (with_scripts("query=head -c $(cat) /dev/zero | tr '\\0' x") as a,
               Agent("b", "-join", a.address) as b):
-            def responses(size):
-                asked = b.ask("query", "-format=json", "-timeout=1s", "q", str(size))
-                return json.loads(asked.stdout)["Responses"]
-            self.assertEqual(len(wait_until(lambda: responses(2**20), "a response")["a"]), 2**20)
-            self.assertEqual(responses(2**20 + 1), {})
-            a.wait_for_line(r"\[ERR\] .*no response was sent.* limit of 1048576 bytes")
+            def ask(size):
+                done = b.ask("query", "-format=json", "-timeout=1s", "q", str(size), check=False)
+                return json.loads(done.stdout)["Responses"], done.returncode, done.stderr
+            self.assertEqual(len(wait_until(lambda: ask(2**20)[0], "a response")["a"]), 2**20)
+            for size in (2**20 + 1, 2**21):
+                def refusal(size=size):
+                    responses, code, error = ask(size)
+                    self.assertEqual(responses, {})
+                    return code == 1 and error.startswith("The response of a was too large")
+                wait_until(refusal, "the client names the member")
+            a.wait_for_line(r"Failed to respond to query.* limit of 1048576 bytes")
 
     def test_a_full_queue_drops_events_and_logs_it(self):
         # Each run counts 8 KiB, so the queue holds 8,192.

@@ -136,6 +136,24 @@ TEST_F(SerfQueries, LargeResponsesUseTcp) {
   EXPECT_TRUE(replies(query) == Texts{"n2=" + large});
 }
 
+TEST_F(SerfQueries, TheSourceLearnsWhoseResponsesWereLost) {
+  start_cluster(5);
+  loop->cut_streams(seen(2, 2).endpoint, seen(1, 1).endpoint);
+  const std::string oversized(limits::serf_response_bytes_max + 1, 'x');
+  const std::string large(3000, 'x');
+  const auto query = n(1).query("q", "");
+  EXPECT_FALSE(n(1).respond(asked(1), oversized));
+  EXPECT_TRUE(n(2).respond(asked(2), large));
+  EXPECT_TRUE(n(3).respond(asked(3), large));
+  EXPECT_FALSE(n(4).respond(asked(4), oversized));
+  const QueryId id = asked(5);
+  EXPECT_FALSE(n(5).respond(id, oversized));
+  EXPECT_TRUE(n(5).respond(id, "short"));
+  EXPECT_EQ(query->lost(), Texts{});
+  EXPECT_EQ(replies(query), (Texts{"n3=" + large, "n5=short"}));
+  EXPECT_EQ(query->lost(), (Texts{"n1", "n2", "n4"}));
+}
+
 TEST_F(SerfQueries, InvalidQueriesAreRejected) {
   const std::string large(1100, 'x');
   EXPECT_EQ(start(1).query("q", large).error().detail, "query exceeds limit of 1024 bytes");

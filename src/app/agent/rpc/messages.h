@@ -154,7 +154,7 @@ struct LogRecord {
 struct QueryRecord {
   std::string type{};  // "ack", "response", or "done" for the last record
   std::string from{};
-  Blob payload{};
+  Blob payload{};  // for "done", why responses may be missing
   using M = QueryRecord;
   static constexpr std::tuple fields{field("Type", &M::type), field("From", &M::from),
                                      field("Payload", &M::payload)};

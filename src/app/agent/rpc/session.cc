@@ -1,5 +1,7 @@
 #include "app/agent/rpc/session.h"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <gossipod/async.h>
 #include <gossipod/limits.h>
 
@@ -345,6 +347,17 @@ void Session::refuse(const StateProblem& problem) {
 
 // --- Queries
 
+// Why the responses to a finished query may be incomplete, or nothing.
+static std::string omissions(const Serf::Query& query, bool may_omit_members) {
+  if (const auto lost = query.lost(); !lost.empty()) {
+    return fmt::format("The response of {} was too large, or did not arrive over TCP in time",
+                       fmt::join(lost, ", "));
+  }
+  if (!may_omit_members) return {};
+  return "Members may not have been asked, because the agent has not joined its cluster or is cut "
+         "off; see gossipod members";
+}
+
 void Session::handle(const QueryRequest& request) {
   context_.log.debug("agent: Requesting query send: " + request.name);
   const serf::QueryOptions options{
@@ -353,28 +366,31 @@ void Session::handle(const QueryRequest& request) {
       .acks = request.acks,
       .relay_factor = request.relay_factor,
       .timeout = Duration{request.timeout_ns < 0 ? 1 : request.timeout_ns}};  // 0 is the default
-  auto done = resume<Serf::Query>([this](const Result<Serf::Query>& query) {
+  const View view = context_.backend.view();
+  const bool may_omit_members = options.nodes.empty() && (view.incomplete || view.awaits_seed);
+  auto done = resume<Serf::Query>([this, may_omit_members](const Result<Serf::Query>& query) {
     if (!query) {
       context_.log.warn("agent: failed to start user query: " + error_text(query.error()));
       return answer(error_text(query.error()));
     }
     answer();
-    forward_replies(seq_, *query);
+    forward_replies(seq_, *query, may_omit_members);
   });
   SerfAsync::query(context_.node, request.name, request.payload.bytes, options, {},
                    std::move(done));
 }
 
-void Session::forward_replies(std::uint64_t seq, const Serf::Query& query) {
+void Session::forward_replies(std::uint64_t seq, const Serf::Query& query, bool may_omit_members) {
   using Next = std::optional<serf::Reply>;
-  auto done = resume<Next>([this, seq, query](const Result<Next>& next) {
-    if (!next || !*next) return send_record(seq, QueryRecord{.type = "done"});
+  auto done = resume<Next>([this, seq, query, may_omit_members](const Result<Next>& next) {
+    if (!next || !*next)
+      return send_record(seq, QueryRecord{"done", {}, {omissions(query, may_omit_members)}});
     const serf::Reply& reply = **next;
     // Clients treat a reply without a sender as the end of the query.
     if (!reply.from.empty()) {
       send_record(seq, QueryRecord{reply.ack ? "ack" : "response", reply.from, {reply.payload}});
     }
-    forward_replies(seq, query);
+    forward_replies(seq, query, may_omit_members);
   });
   SerfAsync::next_reply(query, ended_.get_token(), std::move(done));
 }

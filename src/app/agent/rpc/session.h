@@ -99,7 +99,7 @@ class Session final : public Connection::Handler, public std::enable_shared_from
   // With `guarded`, check_rotation() must allow the action.
   void run_key_action(const std::string& title, serf::KeyAction action, std::string base64,
                       bool guarded = false);
-  void forward_replies(std::uint64_t seq, const Serf::Query& query);
+  void forward_replies(std::uint64_t seq, const Serf::Query& query, bool may_omit_members);
   std::uint64_t remember_query(const serf::Event& query);
   void refuse(const StateProblem& problem);
   void send_state_record();

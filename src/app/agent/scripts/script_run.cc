@@ -23,6 +23,8 @@ constexpr std::chrono::seconds kill_grace_period{2};
 // How long open output delays the next script. Each event pays this if a handler starts daemons.
 constexpr std::chrono::milliseconds next_script_wait{100};
 constexpr std::size_t logged_output_max = 8192;
+// Longer output is thus refused as a response, and not truncated.
+constexpr std::size_t query_output_max = limits::serf_response_bytes_max + 1;
 
 bool is_query_job(const ScriptJob& job) {
   return job.event && job.event->kind == serf::Event::Kind::query;
@@ -83,8 +85,8 @@ ScriptRun::ScriptRun(asio::io_context& io, Log& log, ScriptJob job, std::functio
       log_{log},
       job_{std::move(job)},
       on_change_{std::move(on_change)},
-      output_{std::make_shared<Output>(
-          io, is_query_job(job_) ? limits::serf_response_bytes_max : logged_output_max)},
+      output_{
+          std::make_shared<Output>(io, is_query_job(job_) ? query_output_max : logged_output_max)},
       short_timer_{io},
       long_timer_{io} {}
 
@@ -203,12 +205,7 @@ std::string ScriptRun::report() {
   // Background processes may keep the Output for long, and need no large buffer.
   std::string text = std::exchange(output_->text, {});
   output_->bytes_max = logged_output_max;
-  std::string failure = failure_;
-  if (failure.empty() && is_query_job(job_) && output_->truncated) {
-    failure = fmt::format("no response was sent, because its output exceeds the limit of {} bytes",
-                          limits::serf_response_bytes_max);
-  }
-  const bool failed = !failure.empty();
+  const bool failed = !failure_.empty();
   const bool responds = !failed && is_query_job(job_);
   const std::string_view tail =
       std::string_view{text}.substr(text.size() - std::min(text.size(), logged_output_max));
@@ -221,7 +218,7 @@ std::string ScriptRun::report() {
              fmt::format("agent: Event '{}' script output: {}",
                          job_.event ? to_string(job_.event->kind) : service_event, trimmed(tail)));
   if (failed) {
-    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure));
+    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure_));
     return {};
   }
   if (!responds) text.clear();
