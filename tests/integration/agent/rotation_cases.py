@@ -95,6 +95,11 @@ class StoredKeys(unittest.TestCase):
                 a.env["GOSSIPOD_KEY"] = NEW
                 a.start()
                 self.assertEqual(keys_of(a), [NEW])
+                a.stop()
+                a.env["GOSSIPOD_KEY"] = OLD  # a rollback of the configuration
+                a.start(ready=False)
+                self.assertEqual(a.wait(), 1)
+                self.assertIn("was removed by a key rotation", a.output())
 
     def test_a_rotation_does_not_affect_another_cluster_on_the_host(self):
         with Agent("a", "-encrypt", OLD) as a, Agent("b", "-encrypt", OLD, env=a.env) as b:

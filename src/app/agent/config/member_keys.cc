@@ -43,14 +43,16 @@ Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& pla
   return member;
 }
 
-// For a member that has no stored keys. An empty store then shows that it has run with this key.
-Result<void> check_first_start(const Keyring& configured, const KeyPlaces& places, bool read_only) {
-  const KeyStore store{places.store, configured};
+// For a key that the member has never held. An empty store shows that it has run with this key.
+Result<void> check_new_key(const Keyring& configured, const KeyPlaces& places, bool read_only) {
   const bool has_file = !places.keyring_file.empty();
-  if (configured.empty() || store.exists() || (has_file && has_content(places.keyring_file)))
-    return {};
+  if (configured.empty() || (has_file && has_content(places.keyring_file))) return {};
+  const KeyStore store{places.store, configured};
+  const auto stored = store.read();
+  if (!stored) return stored.error();
+  if (!stored->held.empty()) return {};
   auto allowed = check_not_removed(configured, places.source);
-  if (allowed && !read_only && !has_file) static_cast<void>(store.write({}));
+  if (allowed && !read_only && !has_file && !store.exists()) static_cast<void>(store.write({}));
   return allowed;
 }
 
@@ -78,6 +80,10 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   if (!known) return known.error();
   const bool lacks_key = !contains_all(member.keys, configured);
   if (lacks_key && history.exists() && known->held.empty() && member.keys != first) {
+    if (places.refuses_removed_keys) {
+      if (const auto allowed = check_not_removed(first, places.source); !allowed)
+        return allowed.error();
+    }
     // The file stays as it is until the next change, so that a mistake can be undone.
     member.keys = first;
     member.notice = fmt::format(
@@ -96,7 +102,7 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
 
 Result<MemberKeys> member_keys(const Keyring& configured, const KeyPlaces& places, bool read_only) {
   if (places.refuses_removed_keys) {
-    if (const auto allowed = check_first_start(configured, places, read_only); !allowed)
+    if (const auto allowed = check_new_key(configured, places, read_only); !allowed)
       return allowed.error();
   }
   auto stored = keys_of_store(configured, places);

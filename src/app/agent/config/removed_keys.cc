@@ -31,7 +31,7 @@ Result<void> check_not_removed(const Keyring& keys, std::string_view source) {
   if (std::ranges::none_of(key_ids(keys), [&](const auto& id) { return removed->has_held({id}); }))
     return {};
   return Error{Errc::invalid_config, "",
-               fmt::format("{} was removed by a key rotation, and this agent has no stored keys. "
+               fmt::format("{} was removed by a key rotation on this host. "
                            "Configure the current key, or return to the earlier node_name, port, "
                            "snapshot_path or keyring_file. To use the key anyway, delete '{}'",
                            source, path)};
