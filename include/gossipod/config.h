@@ -51,6 +51,9 @@ struct Config {
 
   std::string name;  // unique in the cluster; 1 to limits::name_bytes_max bytes, no control codes
   Endpoint bind;     // UDP and TCP; port 0 takes a free one
+  // Set by ConfigBuilder without `addr` or `bind`. A loopback address that was chosen may be behind
+  // a proxy that listens on `advertise`, but the default one is not.
+  bool binds_by_default = false;
   std::optional<Endpoint>
       advertise;         // told to others; default: what was bound. Port 0: the bound one
   std::string metadata;  // any bytes, at most limits::metadata_bytes_max

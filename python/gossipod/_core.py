@@ -18,7 +18,6 @@ from gossipod.members import Member, Members
 from gossipod.serf import ClusterKeysFailed, SerfMember
 from gossipod.state import Stamp, StateBatch, StateSnapshot
 
-DEFAULT_BIND = "127.0.0.1:7946"
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
 
 E = TypeVar("E")  # the events of a node
@@ -155,7 +154,7 @@ class Core(Generic[E]):
     def _configure(
         self,
         name: str,
-        bind: str,
+        bind: str | None,
         seeds: Iterable[str],
         keys: Iterable[bytes | str],
         more: Mapping[str, object],
@@ -170,7 +169,7 @@ class Core(Generic[E]):
 
         config = ffi.gc(lib.gossipod_config_new(), lib.gossipod_config_free)
         options.apply(config, "name", name)
-        if bind != DEFAULT_BIND or not {"addr", "port"} & more.keys():
+        if bind is not None:
             options.apply(config, "bind", bind)
         for option, value in more.items():
             options.apply(config, option, value)
@@ -389,7 +388,7 @@ class NodeCore(Core[Event]):
         self,
         name: str,
         *,
-        bind: str = DEFAULT_BIND,
+        bind: str | None = None,
         seeds: Iterable[str] = (),
         keys: Iterable[bytes | str] = (),
         metadata: Data = b"",

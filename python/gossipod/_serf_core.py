@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from typing import Any, TypeAlias, TypeGuard, Unpack, get_args
 
 from gossipod import _event_runs, _library, _serf_values, options
-from gossipod._core import DEFAULT_BIND, Core, Done, MemberOrName, c_key, listed, name_of
+from gossipod._core import Core, Done, MemberOrName, c_key, listed, name_of
 from gossipod._library import Data, check, encoded, ffi, lib
 from gossipod._serf_values import Arguments
 from gossipod.errors import ConfigError
@@ -32,7 +32,7 @@ class SerfCore(Core[SerfEvent]):
         self,
         name: str,
         *,
-        bind: str = DEFAULT_BIND,
+        bind: str | None = None,
         seeds: Iterable[str] = (),
         keys: Iterable[bytes | str] = (),
         tags: Mapping[str, str] | None = None,

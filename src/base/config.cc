@@ -173,6 +173,7 @@ class ConfigCheck {
     constexpr std::uint16_t default_port = 7946;
     const std::uint16_t port = named_.port.value_or(default_port);
     const std::string addr = named_.addr.value_or("127.0.0.1");
+    config_.binds_by_default = !named_.addr && !named_.bind;
     const auto bind = Endpoint::from_ip(addr, port);
     if (names_link_local(addr)) {
       fail("addr", quote(addr) + ": " + link_local_refused);

@@ -94,6 +94,13 @@ class Loopback(TwoHosts):
         self.assert_refused(OURS, "node", f"--key={KEY}", "--bind=0.0.0.0:7946",
                             "--advertise=127.0.1.1", f"--join={self.far}")
 
+    def test_an_advertised_address_does_not_replace_bind(self):
+        remote = self.remote()
+        flags = [f"--key={KEY}", f"--advertise={self.near}", f"--join={self.far}"]
+        self.assert_refused(OURS, "node", *flags)
+        self.assert_refused(OURS, "run", "--fleet", *flags, "--", "sleep", "1000")
+        self.assert_never_joined(remote)
+
     def test_an_advertised_network_address_is_trusted(self):
         remote = self.remote()
         self.node(0, "proxied", LOOPBACK, f"--advertise={self.near}", f"--join={self.far}")
@@ -191,9 +198,9 @@ class Python(EarlyStart):
 
     def test_a_script_without_bind_fails(self):
         remote = self.remote()
-        for kind in ("Node", "Serf"):
+        for kind, more in itertools.product(("Node", "Serf"), ("", f"advertise={self.near!r}")):
             self.assert_refused(*self.python(f"""
-with gossipod.sync.{kind}("script", seeds={self.far!r}, keys=keys) as node:
+with gossipod.sync.{kind}("script", seeds={self.far!r}, keys=keys, {more}) as node:
     node.broadcast(b"hello")"""))
         self.assert_never_joined(remote)
 
