@@ -141,12 +141,9 @@ std::optional<Endpoint> Addresses::choose_own(const Config& config) {
 
 // Custom and virtual links have no hosts, and a chosen address follows the route to the seeds.
 Addresses::PeerCheck Addresses::make_peer_check(const Config& config) {
-  const Endpoint bound = engine_.link().local();
-  const bool lacks_bind = config.binds_by_default && bound.is_loopback();
-  const Endpoint own = lacks_bind ? bound : swim::advertised(config, bound);
+  const Endpoint own = swim::advertised(config, engine_.link().local());
   if (!engine_.has_sockets() || address_ || !own.is_loopback()) return {};
-  const std::string option =
-      config.advertise && config.advertise->is_loopback() ? "advertise" : "bind";
+  const std::string option = config.advertise ? "advertise" : "bind";
   check_peer_ = [own, option](const Endpoint& peer) -> std::optional<Error> {
     if (runtime::is_local_address(peer)) return std::nullopt;
     return Error{Errc::invalid_config, option,

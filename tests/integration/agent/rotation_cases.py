@@ -35,6 +35,13 @@ def restart(agent, *flags):
     agent.start()
 
 
+def assert_refused(agent, reason):
+    """Restarts the agent, which must fail."""
+    agent.stop()
+    agent.start(ready=False)
+    assert agent.wait() == 1 and reason in agent.output(), agent.output()
+
+
 class StoredKeys(unittest.TestCase):
     def test_a_rotation_lasts_whatever_the_source_of_the_key(self):
         with (Agent("a", "-encrypt", OLD) as a,
@@ -95,17 +102,36 @@ class StoredKeys(unittest.TestCase):
                 a.env["GOSSIPOD_KEY"] = NEW
                 a.start()
                 self.assertEqual(keys_of(a), [NEW])
-                a.stop()
                 a.env["GOSSIPOD_KEY"] = OLD  # a rollback of the configuration
-                a.start(ready=False)
-                self.assertEqual(a.wait(), 1)
-                self.assertIn("was removed by a key rotation", a.output())
+                assert_refused(a, "was removed by a key rotation")
 
     def test_a_rotation_does_not_affect_another_cluster_on_the_host(self):
         with Agent("a", "-encrypt", OLD) as a, Agent("b", "-encrypt", OLD, env=a.env) as b:
             rotate(a)
             restart(b)
             self.assertEqual(keys_of(b), [OLD])
+            self.assertIn("another member on this host has removed", b.output())
+            b.ask("keys", "-install", THIRD)
+            a.flags = ["-encrypt", OLD, "-node=renamed"]
+            assert_refused(a, "was removed by a key rotation")
+
+    def test_a_rotation_of_only_a_keyring_file_is_not_undone(self):
+        with Agent("a", "-keyring-file=ring", files={"ring": [OLD]}) as a:
+            rotate(a)
+            a.write("ring", [NEW, OLD])
+            assert_refused(a, "'ring' contains a key that a rotation has removed from it")
+            a.write("ring", [NEW])
+            a.start()
+            a.ask("keys", "-install", OLD)
+            restart(a)
+            a.ask("keys", "-remove", OLD)
+            a.flags = ["-encrypt", OLD]
+            assert_refused(a, "was removed by a key rotation")
+            done = subprocess.run([OURS, "run", "--fleet", f"--bind={a.address}", "--", "true"],
+                                  env={**a.env, "GOSSIPOD_KEY": OLD}, capture_output=True,
+                                  text=True, timeout=PATIENCE, check=False)
+            self.assertEqual(done.returncode, 1)
+            self.assertIn("was removed by a key rotation", done.stderr)
 
     def test_a_key_that_was_installed_again_is_not_refused(self):
         with Agent("a", "-encrypt", OLD) as a:

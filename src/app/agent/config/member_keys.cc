@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <memory>
 #include <utility>
 
 #include "app/agent/config/removed_keys.h"
@@ -37,7 +38,6 @@ Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& pla
                    fmt::format("{}; a restart would undo the change, so set {} to a writable file",
                                written.error().detail, option)};
     }
-    record_removed_keys(store, keys);
     return {};
   };
   return member;
@@ -63,16 +63,14 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   const std::string& path = places.keyring_file;
   auto keys = open_keyring_file(path, first, read_only);
   if (!keys) return keys.error();
+  if (const auto allowed = check_not_restored(*keys, path); !allowed) return allowed.error();
   const KeyStore history{path + ".held", configured, KeyStore::Content::only_ids};
   MemberKeys member{*std::move(keys), {}, {}};
   member.writer = [history, path, store = places.store](KeySpan changed) {
     Result<void> written = runtime::write_keyring_file(path, changed);
     if (!written) return written;
     unlink(store.c_str());  // it is outdated now
-    if (!history.exists()) return written;
-    written = history.write(changed);
-    record_removed_keys(history, changed);
-    return written;
+    return history.exists() ? history.write(changed) : written;
   };
   if (configured.empty()) return member;
 
@@ -80,10 +78,8 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   if (!known) return known.error();
   const bool lacks_key = !contains_all(member.keys, configured);
   if (lacks_key && history.exists() && known->held.empty() && member.keys != first) {
-    if (places.refuses_removed_keys) {
-      if (const auto allowed = check_not_removed(first, places.source); !allowed)
-        return allowed.error();
-    }
+    if (const auto allowed = check_not_removed(first, places.source); !allowed)
+      return allowed.error();
     // The file stays as it is until the next change, so that a mistake can be undone.
     member.keys = first;
     member.notice = fmt::format(
@@ -98,17 +94,33 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   return member;
 }
 
+void record_changes(MemberKeys& member, const std::string& keyring_file) {
+  const auto ids = std::make_shared<std::vector<std::string>>(key_ids(member.keys));
+  member.writer = [write = std::move(member.writer), ids, keyring_file](KeySpan keys) {
+    Result<void> written = write(keys);
+    if (written) record_key_change(std::exchange(*ids, key_ids(keys)), key_ids(keys), keyring_file);
+    return written;
+  };
+}
+
 }  // namespace
 
 Result<MemberKeys> member_keys(const Keyring& configured, const KeyPlaces& places, bool read_only) {
-  if (places.refuses_removed_keys) {
-    if (const auto allowed = check_new_key(configured, places, read_only); !allowed)
-      return allowed.error();
-  }
-  auto stored = keys_of_store(configured, places);
-  if (!stored || places.keyring_file.empty()) return stored;
+  if (const auto allowed = check_new_key(configured, places, read_only); !allowed)
+    return allowed.error();
+  auto member = keys_of_store(configured, places);
   // A new keyring file starts with the stored keys, so that naming one undoes no rotation.
-  return keys_of_named_file(configured, stored->keys, places, read_only);
+  if (member && !places.keyring_file.empty())
+    member = keys_of_named_file(configured, member->keys, places, read_only);
+  if (!member) return member;
+  // It may belong to a second cluster that began with the same key, so it must still start.
+  if (member->notice.empty() && !check_not_removed(member->keys, {})) {
+    member->notice =
+        "another member on this host has removed one of this member's keys. If both belong to one "
+        "cluster, configure its current key";
+  }
+  record_changes(*member, places.keyring_file);
+  return member;
 }
 
 }  // namespace gossipod::app::agent

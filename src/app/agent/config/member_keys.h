@@ -20,9 +20,6 @@ struct KeyPlaces {
   std::string option;        // that names it
   std::string store;         // the path of the KeyStore, which serves otherwise
   std::string_view source;   // of the configured keys, for messages
-  // Other members may share the state folder. A member that has run with a key is not refused
-  // when they remove it, which needs a file for each name and port.
-  bool refuses_removed_keys = false;
 };
 
 // Stored keys replace the configured ones, until one of these is new.

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <string>
+#include <filesystem>
 
 #include "app/os/state_folder.h"
 
@@ -15,26 +15,60 @@ std::string removed_keys_path() {
   return folder.empty() ? folder : folder + "/removed-keys";
 }
 
-}  // namespace
-
-void record_removed_keys(const KeyStore& store, KeySpan keys) {
-  const auto stored = store.read();
-  const KeyStore removed{removed_keys_path(), {}};
-  if (!stored || (stored->held.size() == keys.size() && !removed.exists())) return;
-  static_cast<void>(removed.write({}, {.add = stored->held, .forget = key_ids(keys)}));
+// Stands for the removal of a key from one file.
+std::string id_in_file(const std::string& id, const std::string& keyring_file) {
+  std::error_code ignored;
+  const auto path = std::filesystem::absolute(keyring_file, ignored).lexically_normal();
+  return key_id(as_bytes(id + path.string()));
 }
 
-Result<void> check_not_removed(const Keyring& keys, std::string_view source) {
+std::vector<std::string> difference(const std::vector<std::string>& ids,
+                                    const std::vector<std::string>& others,
+                                    const std::string& keyring_file) {
+  std::vector<std::string> result;
+  for (const std::string& id : ids) {
+    if (std::ranges::count(others, id) > 0) continue;
+    result.push_back(id);
+    if (!keyring_file.empty()) result.push_back(id_in_file(id, keyring_file));
+  }
+  return result;
+}
+
+Result<void> refuse_if_listed(const std::vector<std::string>& ids, const std::string& problem) {
   const std::string path = removed_keys_path();
   const auto removed = KeyStore{path, {}}.read();
   if (!removed) return removed.error();
-  if (std::ranges::none_of(key_ids(keys), [&](const auto& id) { return removed->has_held({id}); }))
-    return {};
+  if (std::ranges::none_of(ids, [&](const auto& id) { return removed->has_held({id}); })) return {};
   return Error{Errc::invalid_config, "",
-               fmt::format("{} was removed by a key rotation on this host. "
-                           "Configure the current key, or return to the earlier node_name, port, "
-                           "snapshot_path or keyring_file. To use the key anyway, delete '{}'",
-                           source, path)};
+               fmt::format("{}. To use the key anyway, delete '{}'", problem, path)};
+}
+
+}  // namespace
+
+void record_key_change(const std::vector<std::string>& before,
+                       const std::vector<std::string>& after, const std::string& keyring_file) {
+  const KeyStore removed{removed_keys_path(), {}};
+  const KeyStore::Changes changes{.add = difference(before, after, keyring_file),
+                                  .forget = difference(after, before, keyring_file)};
+  if (!changes.add.empty() || (!changes.forget.empty() && removed.exists()))
+    static_cast<void>(removed.write({}, changes));
+}
+
+Result<void> check_not_removed(const Keyring& keys, std::string_view source) {
+  return refuse_if_listed(
+      key_ids(keys),
+      fmt::format("{} was removed by a key rotation on this host. Configure the current key, or "
+                  "return to the name, port, snapshot and keyring file of that time",
+                  source));
+}
+
+Result<void> check_not_restored(const Keyring& keys, const std::string& keyring_file) {
+  std::vector<std::string> ids = key_ids(keys);
+  for (std::string& id : ids) id = id_in_file(id, keyring_file);
+  return refuse_if_listed(
+      ids, fmt::format("the keyring file '{}' contains a key that a rotation has removed from it. "
+                       "Put the current keys into it, and keep other tools from overwriting it",
+                       keyring_file));
 }
 
 }  // namespace gossipod::app::agent

@@ -21,11 +21,11 @@ Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credent
     warnings.push_back(
         fmt::format("Warning: {} is ignored, because encrypt_key is set", credential));
 
-  auto member = member_keys(
-      configured,
-      {settings.keyring_file, "keyring_file", default_state_path(settings, "keys"),
-       settings.encrypt_key.empty() ? credential : "encrypt_key", /*refuses_removed_keys=*/true},
-      read_only);
+  auto member =
+      member_keys(configured,
+                  {settings.keyring_file, "keyring_file", default_state_path(settings, "keys"),
+                   settings.encrypt_key.empty() ? credential : "encrypt_key"},
+                  read_only);
   if (!member) return setup_error(member.error());
   if (!member->notice.empty()) warnings.push_back("Warning: " + member->notice);
   return member;
