@@ -77,6 +77,14 @@ Result<void> check_config(const Config& config) {
   return session::check_keys(config);
 }
 
+Result<void> check_reachable(const Config& config) {
+  if (!config.binds_by_default || !config.bind.is_loopback() || !config.advertise ||
+      config.advertise->is_loopback())
+    return {};
+  return bad("bind", "defaults to a loopback address, so nobody could reach this node at " +
+                         ip_to_string(*config.advertise) + "; set bind");
+}
+
 Result<Config> fit_config(const Config& config, const Link& link,
                           const std::optional<Endpoint>& found) {
   Config fitted = config;

@@ -14,6 +14,9 @@ namespace gossipod::cluster {
 // Minimal validation for a Config that was filled in by hand. ConfigBuilder checks much more.
 [[nodiscard]] Result<void> check_config(const Config& config);
 
+// For a node with sockets. Fails if it advertises an address on which it cannot receive.
+[[nodiscard]] Result<void> check_reachable(const Config& config);
+
 // Limits the packet size to what the link carries and sets the advertised address. `found` is the
 // address that OwnAddress chose, if any.
 [[nodiscard]] Result<Config> fit_config(const Config& config, const Link& link,

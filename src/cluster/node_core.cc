@@ -44,8 +44,9 @@ Result<void> NodeCore::open(SharedLoop& shared, const Config& config) {
   GOSSIPOD_ASSERT(publisher_.events() == nullptr);
   Loop& loop = shared.loop();
   // Like Serf's, a Serf node's 0.0.0.0 includes IPv6 where the system has it.
-  const auto bound = engine_.bind(shared, config, /*dual_stack=*/layer_ != nullptr,
-                                  [this](TimePoint now) { after_iteration(now); });
+  auto bound = engine_.bind(shared, config, /*dual_stack=*/layer_ != nullptr,
+                            [this](TimePoint now) { after_iteration(now); });
+  if (bound && engine_.has_sockets()) bound = check_reachable(config);
   const auto fitted =
       bound ? fit_config(config, engine_.link(), addresses_.choose_own(config)) : bound.error();
   if (!fitted) {

@@ -42,7 +42,7 @@ class Queries {
  public:
   // Called for each reply, then with nullopt at the timeout. Never called from ask() or respond().
   using OnReply = std::function<void(std::optional<Reply>)>;
-  // Called just before the timeout, for each member that has responded in vain.
+  // Called just before that, for each member whose announced response has not arrived.
   using OnLost = std::function<void(const std::string& member)>;
 
   // `on_query` receives the queries whose filters match this node.

@@ -24,6 +24,7 @@ from support.runner import run as run_cases
 KEY = "ab" * 32
 AGENT_KEY = "-encrypt=q6urq6urq6urq6urq6urq6urq6urq6urq6urq6urq6s="
 REMEDY = "on another host, which cannot reach .* loopback address .*; set bind"
+UNREACHABLE = "nobody could reach this node at .*; set bind"
 LOOPBACK = "--bind=127.0.0.1:7946"
 PLACES = itertools.count(1)
 
@@ -50,11 +51,11 @@ class TwoHosts(unittest.TestCase):
     def remote(self):
         return self.node(1, "remote", f"--bind={self.far}:7946")
 
-    def assert_refused(self, *argv, text=""):
+    def assert_refused(self, *argv, text="", reason=REMEDY):
         done = subprocess.run([*self.on(0), *argv], input=text, capture_output=True, text=True,
                               timeout=PATIENCE, check=False)
         self.assertEqual(done.returncode, 1, done)
-        self.assertRegex(done.stdout + done.stderr, REMEDY)
+        self.assertRegex(done.stdout + done.stderr, reason)
 
     def assert_never_joined(self, node):
         self.assertEqual(list(node.members()), [node.name])
@@ -95,11 +96,9 @@ class Loopback(TwoHosts):
                             "--advertise=127.0.1.1", f"--join={self.far}")
 
     def test_an_advertised_address_does_not_replace_bind(self):
-        remote = self.remote()
-        flags = [f"--key={KEY}", f"--advertise={self.near}", f"--join={self.far}"]
-        self.assert_refused(OURS, "node", *flags)
-        self.assert_refused(OURS, "run", "--fleet", *flags, "--", "sleep", "1000")
-        self.assert_never_joined(remote)
+        flag = f"--advertise={self.near}"
+        self.assert_refused(OURS, "node", flag, reason=UNREACHABLE)
+        self.assert_refused(OURS, "run", "--fleet", flag, "--", "true", reason=UNREACHABLE)
 
     def test_an_advertised_network_address_is_trusted(self):
         remote = self.remote()
@@ -198,10 +197,13 @@ class Python(EarlyStart):
 
     def test_a_script_without_bind_fails(self):
         remote = self.remote()
-        for kind, more in itertools.product(("Node", "Serf"), ("", f"advertise={self.near!r}")):
+        for kind in ("Node", "Serf"):
             self.assert_refused(*self.python(f"""
-with gossipod.sync.{kind}("script", seeds={self.far!r}, keys=keys, {more}) as node:
+with gossipod.sync.{kind}("script", seeds={self.far!r}, keys=keys) as node:
     node.broadcast(b"hello")"""))
+            self.assert_refused(*self.python(
+                f"with gossipod.sync.{kind}('script', advertise={self.near!r}): pass"),
+                reason=UNREACHABLE)
         self.assert_never_joined(remote)
 
     def test_serf_members_merge_once_the_network_is_up(self):
