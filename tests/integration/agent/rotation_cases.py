@@ -115,6 +115,12 @@ class StoredKeys(unittest.TestCase):
             a.flags = ["-encrypt", OLD, "-node=renamed"]
             assert_refused(a, "was removed by a key rotation")
 
+    def test_a_damaged_record_is_not_reported_as_a_removal(self):
+        with Agent("a", "-encrypt", OLD) as a:
+            a.write("home/gossipod/removed-keys", "{")
+            restart(a)
+            self.assertNotIn("has removed", a.output())
+
     def test_a_rotation_of_only_a_keyring_file_is_not_undone(self):
         with Agent("a", "-keyring-file=ring", files={"ring": [OLD]}) as a:
             rotate(a)

@@ -25,10 +25,25 @@ std::string ignored_key_notice(const KeyPlaces& places, const std::string& file)
       places.source, file);
 }
 
-Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& places) {
+// For a key that the store has never held. An empty store shows that the member has run with it.
+Result<void> admit_new_key(const KeyStore& store, const Keyring& configured,
+                           const KeyPlaces& places, bool read_only) {
+  const bool has_file = !places.keyring_file.empty();
+  if (has_file && has_content(places.keyring_file)) return {};  // see keys_of_named_file()
+  auto allowed = check_not_removed(configured, places.source);
+  if (allowed && !read_only && !has_file && !store.exists()) static_cast<void>(store.write({}));
+  return allowed;
+}
+
+Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& places,
+                                 bool read_only) {
   const KeyStore store{places.store, configured};
   const auto stored = configured.empty() ? StoredKeys{} : store.read();
   if (!stored) return stored.error();
+  if (!configured.empty() && stored->held.empty()) {
+    if (const auto allowed = admit_new_key(store, configured, places, read_only); !allowed)
+      return allowed.error();
+  }
   MemberKeys member{stored->keys.empty() ? configured : stored->keys, {}, {}};
   if (!contains_all(member.keys, configured))
     member.notice = ignored_key_notice(places, places.store);
@@ -41,19 +56,6 @@ Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& pla
     return {};
   };
   return member;
-}
-
-// For a key that the member has never held. An empty store shows that it has run with this key.
-Result<void> check_new_key(const Keyring& configured, const KeyPlaces& places, bool read_only) {
-  const bool has_file = !places.keyring_file.empty();
-  if (configured.empty() || (has_file && has_content(places.keyring_file))) return {};
-  const KeyStore store{places.store, configured};
-  const auto stored = store.read();
-  if (!stored) return stored.error();
-  if (!stored->held.empty()) return {};
-  auto allowed = check_not_removed(configured, places.source);
-  if (allowed && !read_only && !has_file && !store.exists()) static_cast<void>(store.write({}));
-  return allowed;
 }
 
 // Serf's format has no room for the ids of earlier keys, so a second file has them. Where that
@@ -98,7 +100,9 @@ void record_changes(MemberKeys& member, const std::string& keyring_file) {
   const auto ids = std::make_shared<std::vector<std::string>>(key_ids(member.keys));
   member.writer = [write = std::move(member.writer), ids, keyring_file](KeySpan keys) {
     Result<void> written = write(keys);
-    if (written) record_key_change(std::exchange(*ids, key_ids(keys)), key_ids(keys), keyring_file);
+    if (!written) return written;
+    const auto before = std::exchange(*ids, key_ids(keys));
+    record_key_change(before, *ids, keyring_file);
     return written;
   };
 }
@@ -106,15 +110,13 @@ void record_changes(MemberKeys& member, const std::string& keyring_file) {
 }  // namespace
 
 Result<MemberKeys> member_keys(const Keyring& configured, const KeyPlaces& places, bool read_only) {
-  if (const auto allowed = check_new_key(configured, places, read_only); !allowed)
-    return allowed.error();
-  auto member = keys_of_store(configured, places);
+  auto member = keys_of_store(configured, places, read_only);
   // A new keyring file starts with the stored keys, so that naming one undoes no rotation.
   if (member && !places.keyring_file.empty())
     member = keys_of_named_file(configured, member->keys, places, read_only);
   if (!member) return member;
   // It may belong to a second cluster that began with the same key, so it must still start.
-  if (member->notice.empty() && !check_not_removed(member->keys, {})) {
+  if (member->notice.empty() && has_removed_key(member->keys)) {
     member->notice =
         "another member on this host has removed one of this member's keys. If both belong to one "
         "cluster, configure its current key";

@@ -34,13 +34,18 @@ std::vector<std::string> difference(const std::vector<std::string>& ids,
   return result;
 }
 
-Result<void> refuse_if_listed(const std::vector<std::string>& ids, const std::string& problem) {
-  const std::string path = removed_keys_path();
-  const auto removed = KeyStore{path, {}}.read();
+Result<bool> lists_any(const std::vector<std::string>& ids) {
+  const auto removed = KeyStore{removed_keys_path(), {}}.read();
   if (!removed) return removed.error();
-  if (std::ranges::none_of(ids, [&](const auto& id) { return removed->has_held({id}); })) return {};
+  return std::ranges::any_of(ids, [&](const auto& id) { return removed->has_held({id}); });
+}
+
+Result<void> refuse_if_listed(const std::vector<std::string>& ids, const std::string& problem) {
+  const auto listed = lists_any(ids);
+  if (!listed) return listed.error();
+  if (!*listed) return {};
   return Error{Errc::invalid_config, "",
-               fmt::format("{}. To use the key anyway, delete '{}'", problem, path)};
+               fmt::format("{}. To use the key anyway, delete '{}'", problem, removed_keys_path())};
 }
 
 }  // namespace
@@ -53,6 +58,8 @@ void record_key_change(const std::vector<std::string>& before,
   if (!changes.add.empty() || (!changes.forget.empty() && removed.exists()))
     static_cast<void>(removed.write({}, changes));
 }
+
+bool has_removed_key(const Keyring& keys) { return lists_any(key_ids(keys)).value_or(false); }
 
 Result<void> check_not_removed(const Keyring& keys, std::string_view source) {
   return refuse_if_listed(

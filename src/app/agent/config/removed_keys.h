@@ -16,6 +16,9 @@ namespace gossipod::app::agent {
 void record_key_change(const std::vector<std::string>& before,
                        const std::vector<std::string>& after, const std::string& keyring_file);
 
+// False if the record cannot be read.
+[[nodiscard]] bool has_removed_key(const Keyring& keys);
+
 // Fails if one of the keys was removed from any keyring. `source` says where they come from.
 [[nodiscard]] Result<void> check_not_removed(const Keyring& keys, std::string_view source);
 
