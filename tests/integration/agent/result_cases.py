@@ -2,9 +2,11 @@
 
 import json
 import signal
+import subprocess
 import unittest
 
-from support.agents import Agent
+from support.agents import OURS, Agent
+from support.harness import PATIENCE
 from support.waiting import wait_until
 
 
@@ -44,6 +46,16 @@ class Results(unittest.TestCase):
             b.wait()
             with Agent("b", f"-snapshot={b.folder}/snapshot") as restarted:
                 assert_incomplete(restarted)
+
+    def test_a_query_fails_if_its_agent_stops(self):
+        for stop in (lambda a: a.signal(signal.SIGTERM), lambda a: a.ask("leave")):
+            with (Agent("a") as a, Agent("b", "-join", a.address),
+                  subprocess.Popen([OURS, "query", f"-rpc-addr={a.rpc}", "-timeout=1h", "-no-ack",
+                                    "q"], stdout=subprocess.PIPE, text=True) as query):
+                self.addCleanup(query.kill)
+                self.assertIn("dispatched", query.stdout.readline())
+                stop(a)
+                self.assertEqual(query.wait(PATIENCE), 1)
 
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:

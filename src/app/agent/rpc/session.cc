@@ -348,7 +348,8 @@ void Session::refuse(const StateProblem& problem) {
 // --- Queries
 
 // Why the responses to a finished query may be incomplete, or nothing.
-static std::string omissions(const Serf::Query& query, bool may_omit_members) {
+static std::string omissions(const Serf& node, const Serf::Query& query, bool may_omit_members) {
+  if (!node.is_running()) return "The agent stopped before the query had ended";
   if (const auto lost = query.lost(); !lost.empty()) {
     return fmt::format("The response of {} was too large, or did not arrive over TCP in time",
                        fmt::join(lost, ", "));
@@ -383,8 +384,10 @@ void Session::handle(const QueryRequest& request) {
 void Session::forward_replies(std::uint64_t seq, const Serf::Query& query, bool may_omit_members) {
   using Next = std::optional<serf::Reply>;
   auto done = resume<Next>([this, seq, query, may_omit_members](const Result<Next>& next) {
-    if (!next || !*next)
-      return send_record(seq, QueryRecord{"done", {}, {omissions(query, may_omit_members)}});
+    if (!next || !*next) {
+      return send_record(
+          seq, QueryRecord{"done", {}, {omissions(context_.node, query, may_omit_members)}});
+    }
     const serf::Reply& reply = **next;
     // Clients treat a reply without a sender as the end of the query.
     if (!reply.from.empty()) {
