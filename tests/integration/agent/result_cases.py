@@ -57,6 +57,18 @@ class Results(unittest.TestCase):
                 stop(a)
                 self.assertEqual(query.wait(PATIENCE), 1)
 
+    def test_a_query_names_a_member_that_fails_after_its_ack(self):
+        with (Agent("a", "-profile=local") as a,
+              Agent("bert", "-profile=local", "-join", a.address) as bert):
+            a.wait_for_status("bert")
+            with subprocess.Popen([OURS, "query", f"-rpc-addr={a.rpc}", "-timeout=20s", "q"],
+                                  stdout=subprocess.PIPE, stderr=subprocess.PIPE,
+                                  text=True) as query:
+                self.assertIn("Ack from 'bert'\n", query.stdout)
+                bert.stop(signal.SIGKILL)
+                self.assertIn("No reply from bert;", query.communicate(timeout=PATIENCE)[1])
+                self.assertEqual(query.returncode, 1)
+
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:
             self.assertEqual(a.members()["a"]["addr"], a.address)
