@@ -17,8 +17,8 @@ constexpr std::array<std::string_view, 5> key_queries{
 
 // The response's trailer has this msgpack `false` if names follow, but no digest.
 constexpr std::array<std::uint8_t, 1> no_key_digest{0xc2};
-// The names of failed members end once they have this size, so that a response stays one datagram.
-constexpr std::size_t failed_names_bytes = 128;
+// The names of absent members end once they have this size, so that a response stays one datagram.
+constexpr std::size_t absent_names_bytes = 128;
 
 std::string first_names(const std::map<std::string, std::string>& messages) {
   constexpr std::size_t shown_max = 10;
@@ -62,6 +62,15 @@ std::set<std::string> KeyManager::failed_members() const {
   return names;
 }
 
+std::vector<std::string> KeyManager::absent_names() const {
+  const auto failed = failed_members();
+  const auto left = roster_.left_since(rotates_since_);
+  std::vector<std::string> names{failed.begin(), failed.end()};
+  if (!left.empty()) names.emplace_back();
+  names.insert(names.end(), left.begin(), left.end());
+  return names;
+}
+
 void KeyManager::begin() {
   const Job& job = jobs_.front();
   const bool lists = job.action == KeyAction::use || job.action == KeyAction::list;
@@ -97,11 +106,16 @@ void KeyManager::count(const Reply& reply) {
   const bool omitted = rest.literal(no_key_digest);
   const KeyAudience::Digest digest = omitted ? 0 : rest.unsigned_integer(UINT64_MAX);
   audience_.on_response(reply.from, rest.ok() && !omitted ? std::optional{digest} : std::nullopt);
-  // A node that has joined or restarted since a failure knows nothing about that member.
-  for (std::size_t bytes = 0; bytes < failed_names_bytes;) {
+  // A node that has joined or restarted since a member has gone knows nothing about it.
+  std::set<std::string>* absent = &report.failed;
+  for (std::size_t bytes = 0; bytes < absent_names_bytes;) {
     const std::string_view name = rest.text();
-    if (!rest.ok() || name.empty()) break;
-    if (roster_.find(name) == nullptr) report.failed.emplace(name);
+    if (!rest.ok()) break;
+    if (name.empty()) {
+      absent = &report.left;
+    } else if (roster_.find(name) == nullptr) {
+      absent->emplace(name);
+    }
     bytes += name.size();
   }
   if (const Job& job = jobs_.front(); job.action == KeyAction::use && response.result) {
@@ -135,7 +149,10 @@ void KeyManager::end() {
   KeyReport& report = round.report;
   report.responses = audience_.responses();
   report.silent = audience_.end();
-  if (round.lists) report.failed.merge(failed_members());
+  if (round.lists) {
+    report.failed.merge(failed_members());
+    report.left.merge(roster_.left_since(rotates_since_));
+  }
   report.nodes = report.responses + report.silent.size();
   for (const std::string& name : report.silent) report.messages[name] = "no response";
   // After a merge, they may ignore this node's queries as too old until it has their clock.
@@ -198,15 +215,15 @@ void KeyManager::answer(QueryId query, const Result<void>& outcome,
                         std::span<const std::string> keys) {
   if (!history_.on_result(query, outcome, orders_)) return;
   const auto digest = audience_.digest();
-  const auto failed = keys.empty() ? std::set<std::string>{} : failed_members();
+  const auto absent = keys.empty() ? std::vector<std::string>{} : absent_names();
   const std::string rest = wire::write_string([&](auto& out) {
     if (digest) {
       out.unsigned_integer(*digest);
-    } else if (!failed.empty()) {
+    } else if (!absent.empty()) {
       out.boolean(false);
     }
     std::size_t bytes = 0;
-    for (auto name = failed.begin(); name != failed.end() && bytes < failed_names_bytes; ++name) {
+    for (auto name = absent.begin(); name != absent.end() && bytes < absent_names_bytes; ++name) {
       out.text(*name);
       bytes += name->size();
     }

@@ -2,6 +2,7 @@
 // queries into KeyOrders for the owner of the local keyring.
 #pragma once
 
+#include <algorithm>
 #include <deque>
 #include <functional>
 #include <memory>
@@ -27,6 +28,11 @@ class KeyManager {
   void run(KeyAction action, std::shared_ptr<const Secret> key, OnReport done);
   [[nodiscard]] KeyAudience& audience() { return audience_; }
 
+  // Call this at the start, and after each change of the local keyring.
+  void set_key_count(std::size_t count) {
+    rotates_since_ = count > 1 ? std::min(rotates_since_, context_.now) : never;
+  }
+
   // Returns false if this is not a key query.
   bool take(const Event& query);
   [[nodiscard]] std::vector<KeyOrder> take_orders() { return std::exchange(orders_, {}); }
@@ -43,6 +49,8 @@ class KeyManager {
   struct Round;
 
   [[nodiscard]] std::set<std::string> failed_members() const;
+  // The failed members, and after an empty name, those that have left during a rotation.
+  [[nodiscard]] std::vector<std::string> absent_names() const;
   void begin();
   void repeat_to(const swim::Identity& newcomer);
   void count(const Reply& reply);
@@ -58,6 +66,7 @@ class KeyManager {
   KeyAudience audience_{context_, [this](const swim::Identity& who) { repeat_to(who); }};
   std::vector<KeyOrder> orders_;
   KeyHistory history_{context_};
+  TimePoint rotates_since_ = never;  // when the keyring got a second key
 };
 
 }  // namespace gossipod::serf

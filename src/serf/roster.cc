@@ -305,7 +305,7 @@ void Roster::schedule_verification() {
 void Roster::set_status(Row& row, Status status) {
   const std::string& name = row.member.name;
   gone_.erase({std::exchange(row.reap_at, never), name});
-  row.member.status = status;
+  row.had_failed = std::exchange(row.member.status, status) == Status::failed;
   log_status(context_, name, status);
   row.prune = Prune::no;
   row.left_ltime = row.ltime;
@@ -371,6 +371,15 @@ std::vector<Member> Roster::list() const {
   members.reserve(rows_.size());
   for (const auto& [name, row] : rows_) members.push_back(row.member);
   return members;
+}
+
+std::set<std::string> Roster::left_since(TimePoint time) const {
+  std::set<std::string> names;
+  for (const auto& [name, row] : rows_) {
+    if (row.member.status == Status::left && !row.had_failed && row.gone_at >= time)
+      names.insert(name);
+  }
+  return names;
 }
 
 void Roster::fill(Stats& stats) const {

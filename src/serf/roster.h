@@ -49,6 +49,8 @@ class Roster {
   [[nodiscard]] const Member* find(std::string_view name) const;
   [[nodiscard]] const Member& self() const { return *find(context_.config.name); }
   [[nodiscard]] std::vector<Member> list() const;
+  // Omits members that had failed, and were then forced to leave.
+  [[nodiscard]] std::set<std::string> left_since(TimePoint time) const;
   template <class Visit>
   void for_each(Visit visit) const {
     for (const auto& [name, row] : rows_) visit(row.member);
@@ -75,6 +77,7 @@ class Roster {
     TimePoint gone_at{};
     TimePoint reap_at = never;
     Prune prune = Prune::no;
+    bool had_failed = false;  // before its current status
   };
   struct EarlyIntent {
     LamportTime ltime = 0;

@@ -118,6 +118,8 @@ struct KeyReport {
   std::map<std::string, std::string> primary_key_of{};        // list: the base64 key by member name
   // list: members that may return with their old keys, as far as any responder knows them
   std::set<std::string> failed{};
+  // list: members that have left in the middle of a rotation, with more than one key
+  std::set<std::string> left{};
 };
 
 // Events are buffered until none has arrived for `quiescent`, but no longer than `period`. Only the

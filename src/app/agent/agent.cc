@@ -224,6 +224,7 @@ bool Agent::take_event() {
               (event->from.empty() ? "; raise event_queue_bytes" : " from " + quote(event->from)));
     return true;
   }
+  if (setup_.keys_on_event) setup_.keys_on_event(*event);
   log_.info("agent: Received event: " + event_title(*event));
   services_.on_members(event->members);
   telemetry_.on_event(*event);

@@ -23,6 +23,13 @@ Result<void> check_rotation(serf::KeyAction action, const std::string& key,
     return refusal("this agent has not joined its cluster and could not join afterwards. Wait");
   if (action != serf::KeyAction::remove) return {};
 
+  if (!listing.left.empty()) {
+    return refusal(
+        fmt::format("these members have left during the rotation, and would return with their old "
+                    "keys: {}. Start them and repeat the rotation",
+                    fmt::join(listing.left, ", ")));
+  }
+
   // A member keeps its primary key, but the others would drop it.
   std::vector<std::string> users = listing.silent;
   for (const auto& [name, primary] : listing.primary_key_of) {

@@ -21,6 +21,7 @@ void FleetEvents::on_event(const Event& event) {
 }
 
 void FleetEvents::on_event(const serf::Event& event) {
+  if (observer_) observer_(event);
   if (event.kind == serf::Event::Kind::name_lost) {
     context_.output.write(context_.presenter.failed(
         "name",

@@ -179,9 +179,9 @@ class FleetMember final : public RunMember {
 Result<agent::MemberKeys> fleet_keys(const RunContext& context, const FleetOptions& fleet) {
   const Config& config = context.options.node.config;
   auto member = agent::member_keys(
-      config.keys,
-      {fleet.keyring_file, "keyring_file (--keyring-file)",
-       state_folder_file("keys", fleet.lasting_name, config.bind.port), "a given key"});
+      config.keys, {fleet.keyring_file, "keyring_file (--keyring-file)",
+                    state_folder_file("keys", fleet.lasting_name, config.bind.port), "a given key",
+                    config.name});
   if (!member) {
     return Error{member.error().code, fleet.keyring_file.empty() ? "" : "--keyring-file",
                  to_string(member.error())};
@@ -196,7 +196,7 @@ Result<std::unique_ptr<RunMember>> start_fleet_member(const RunContext& context,
                                                       const FleetOptions& fleet, Parts parts) {
   auto keys = fleet_keys(context, fleet);
   if (!keys) return keys.error();
-  const auto events = std::make_shared<FleetEvents>(context);
+  const auto events = std::make_shared<FleetEvents>(context, keys->on_event);
   const auto inbox = std::make_shared<DrainInbox>(events);
   parts.handler = inbox;
   // A drained service must not be listed even for a moment.

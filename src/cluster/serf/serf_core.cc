@@ -69,6 +69,7 @@ swim::Node& SerfCore::open(NodeCore& core, SharedLoop& loop, const Config& confi
   }
   machine_ = std::make_unique<serf::Machine>(config, options_, loaded.snapshot, context, now);
   machine_->pass_other_messages();
+  machine_->keys().set_key_count(config.keys.size());
   snapshot_peers_ = machine_->snapshot_peers();
   rejoining_ = machine_->rejoin().in_progress();
   if (handler_ != nullptr) {
@@ -318,17 +319,14 @@ void SerfCore::end_key_order(const Result<void>& outcome) {
   const KeyTask order = std::move(key_orders_.front());
   key_orders_.pop_front();
   if (!key_orders_.empty()) post([this] { begin_key_order(); });
-  if (order.stored) {
-    order.stored(outcome);
-    return engine_->touch();
-  }
+  KeyList keys = engine_->session().keys().list();
+  command()->keys().set_key_count(keys.size());
   std::vector<std::string> texts;
-  if (order.action == serf::KeyAction::list) {
-    for (auto& key : engine_->session().keys().list()) {
-      texts.push_back(to_base64(key));
-      wipe(key);
-    }
+  for (auto& key : keys) {
+    if (!order.stored && order.action == serf::KeyAction::list) texts.push_back(to_base64(key));
+    wipe(key);
   }
+  if (order.stored) return order.stored(outcome);
   command()->keys().answer(order.query, outcome, texts);
   for (std::string& text : texts) wipe(text);
 }

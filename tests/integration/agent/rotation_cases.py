@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import shutil
 import signal
 import subprocess
@@ -159,6 +160,47 @@ class StoredKeys(unittest.TestCase):
             restart(a)
             self.assertEqual(keys_of(a), [OLD])
 
+    def test_a_new_key_replaces_the_keyring_file_once_it_has_admitted_the_agent(self):
+        with (Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OLD}) as a,
+              Agent("b", "-encrypt", NEW) as b):
+            a.env["GOSSIPOD_KEY"] = NEW
+            restart(a, "-keyring-file=ring", "-join", b.address)
+            b.wait_for_status("a")
+            a.stop()  # while its member events are being coalesced
+            del a.env["GOSSIPOD_KEY"]
+            a.start()
+            self.assertEqual(keys_of(a), [NEW])
+
+    def test_a_new_key_replaces_the_keyring_file_of_a_fleet_member(self):
+        with Agent("a", "-encrypt", NEW) as a:
+            def command(key, *words):
+                return ["env", f"XDG_STATE_HOME={a.folder}", f"GOSSIPOD_KEY={key}", OURS, "run",
+                        "--fleet", f"--keyring-file={a.folder}/ring", *words]
+
+            subprocess.run(command(OLD, "--", "true"), timeout=PATIENCE, check=True)
+            self.assertEqual(json.loads(a.read("ring")), [OLD])
+            self.addCleanup(Process(command(NEW, f"--join={a.address}", "--", "cat"), "web").close)
+            wait_until(lambda: json.loads(a.read("ring")) == [NEW], "the new key in the file")
+
+    def test_a_join_does_not_undo_a_rotation_of_a_new_key(self):
+        with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OTHER}) as a:
+            a.env["GOSSIPOD_KEY"] = OLD
+            restart(a, "-keyring-file=ring", "-event-handler=member-join=cat >>joined")
+            rotate(a)
+            with Agent("bert", "-encrypt", NEW, "-join", a.address):
+                wait_until(lambda: "bert" in a.read("joined"), "the join event")
+            restart(a)
+            self.assertEqual(keys_of(a), [NEW])
+
+    def test_a_member_that_has_missed_a_step_is_told_which_file_to_delete(self):
+        with Agent("a", "-encrypt", OLD, "-snapshot=s") as a:
+            a.ask("keys", "-install", NEW)
+            restart(a, "-encrypt", NEW, "-snapshot=s")
+            (stored,) = re.findall("has missed a key change, so delete '(.*)'", a.output())
+            (a.folder / stored).unlink()
+            restart(a)
+            self.assertEqual(keys_of(a), [NEW])
+
     def test_a_keyring_file_from_an_earlier_release_keeps_its_rotation(self):
         with Agent("a", "-keyring-file=ring", env={"GOSSIPOD_KEY": OLD},
                    files={"ring": [NEW]}) as a:
@@ -239,6 +281,51 @@ class AbsentMembers(unittest.TestCase):
             self.assertNotIn("bert", c.members())
             c.ask("keys", "-install", NEW)
             self.assert_refused(c, "-use", NEW)
+
+    def test_remove_names_a_member_that_left_during_the_rotation(self):
+        with (Agent("a", "-encrypt", OLD) as a,
+              Agent("earlier", "-encrypt", OLD, "-join", a.address) as earlier,
+              Agent("bert", "-encrypt", OLD, "-join", a.address) as bert):
+            a.wait_for_status("earlier")
+            earlier.stop()
+            a.wait_for_status("earlier", "left")
+            a.wait_for_status("bert")
+            a.ask("keys", "-install", NEW)
+            bert.stop()
+            a.wait_for_status("bert", "left")
+            a.ask("keys", "-use", NEW)
+            done = a.ask("keys", "-remove", OLD, check=False)
+            self.assertEqual(done.returncode, 1)
+            self.assertRegex(done.stderr, "left during the rotation.*: bert\\. .*-force")
+            bert.start()
+            a.wait_for_status("bert")
+            rotate(a)
+            self.assertEqual(keys_of(a), [NEW])
+
+    def test_a_restarted_member_names_one_that_left_too(self):
+        with (Agent("a", "-encrypt", OLD, "-gossip-to-the-dead=0s") as a,
+              Agent("bert", "-encrypt", OLD, "-join", a.address) as bert,
+              Agent("c", "-encrypt", OLD, "-join", a.address) as c):
+            for name in ("bert", "c"):
+                a.wait_for_status(name)
+            a.ask("keys", "-install", NEW)
+            a.ask("keys", "-use", NEW)
+            bert.stop()
+            a.wait_for_status("bert", "left")
+            restart(c)
+            c.wait_for_status("a")
+            self.assertRegex(c.ask("keys", "-remove", OLD, check=False).stderr, "left.*: bert")
+            c.ask("keys", "-force", "-remove", OLD)
+            rotate(c, NEW, THIRD)
+
+    def test_a_failed_member_that_was_removed_does_not_block_a_removal(self):
+        with Agent("a", "-encrypt", OLD, "-profile=local") as a:
+            with Agent("bert", "-encrypt", OLD, "-profile=local", "-join", a.address):
+                a.wait_for_status("bert")
+                a.ask("keys", "-install", NEW)
+            a.wait_for_status("bert", "failed")
+            a.ask("force-leave", "bert")
+            rotate(a)
 
     def test_a_key_stays_while_it_is_one_members_primary_key(self):
         with (Agent("a", env={"GOSSIPOD_KEY": f"{NEW} {OLD}"}) as a,

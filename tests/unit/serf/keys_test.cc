@@ -53,6 +53,26 @@ class SerfKeys : public VirtualFleet {
     pass(10ms);
     loop->heal_all();
   }
+  // Returns the bytes after Serf's fields in member 1's list of keys.
+  std::string list_trailer() {
+    auto asker = *Gossipod::start(*config.with_name("asker").with_addr(address(9)).build(), parts);
+    const Endpoint from = asker.local_endpoint();
+    const Query query{.ltime = 1,
+                      .address = from.address(),
+                      .port = from.port,
+                      .source = "asker",
+                      .flags = Query::no_broadcast,
+                      .timeout_ns = 3'000'000'000,
+                      .name = "_serf_list-keys"};
+    EXPECT_TRUE(asker.send_to(n(1).node().local_endpoint(), encode(query)));
+    pass(10ms);
+    std::string trailer;
+    while (const auto event = asker.next_event()) {
+      if (const auto response = decode<QueryResponse>(as_bytes(event->data)))
+        trailer = as_text(decode<KeyResponse>(response->payload).value_or(KeyResponse{}).rest);
+    }
+    return trailer;
+  }
   std::uint32_t forwarded = 0;
   KeyReport report;
 };
@@ -448,23 +468,32 @@ TEST_F(SerfKeys, ACommandWaitsForGossipIfAResponseHasNoDigest) {
 
 TEST_F(SerfKeys, AResponseEndsWithTheDigestOfTheLiveMembers) {
   start_cluster(2);
-  auto asker = *Gossipod::start(*config.with_name("asker").with_addr(address(9)).build(), parts);
-  const Endpoint from = asker.local_endpoint();
-  const Query query{.ltime = 1,
-                    .address = from.address(),
-                    .port = from.port,
-                    .source = "asker",
-                    .flags = Query::no_broadcast,
-                    .timeout_ns = 3'000'000'000,
-                    .name = "_serf_list-keys"};
-  ASSERT_TRUE(asker.send_to(n(1).node().local_endpoint(), encode(query)));
-  pass(10ms);
-  std::string digest;
-  while (const auto event = asker.next_event()) {
-    if (const auto response = decode<QueryResponse>(as_bytes(event->data)))
-      digest = as_text(decode<KeyResponse>(response->payload).value_or(KeyResponse{}).rest);
+  EXPECT_EQ(list_trailer(), std::string("\xcf\x73\x0f\xed\x91\x00\x13\xe1\x89", 9));
+}
+
+TEST_F(SerfKeys, AListNamesFailedMembersAndThoseThatLeftWithSeveralKeys) {
+  using Names = std::set<std::string>;
+  start_cluster(4);
+  const auto leave = [&](int member) {
+    ASSERT_TRUE(n(member).leave(5s));
+    nodes.erase(member);
+    pass(1min);
+  };
+  leave(2);
+  EXPECT_EQ(run(KeyAction::install, 1), "");
+  nodes.erase(4);
+  leave(3);
+  EXPECT_TRUE(list_trailer().ends_with("\xa2n4\xa0\xa2n3"));
+  start(5);
+  join(5);
+  pass(10s);
+  for (const int member : {1, 5}) {
+    const KeyReport listing = *n(member).keys(KeyAction::list);
+    EXPECT_EQ(listing.failed, Names{"n4"});
+    EXPECT_EQ(listing.left, Names{"n3"});
   }
-  EXPECT_EQ(digest, std::string("\xcf\x73\x0f\xed\x91\x00\x13\xe1\x89", 9));
+  EXPECT_EQ(run(KeyAction::remove, 1) + run(KeyAction::list), "");
+  EXPECT_EQ(report.left, Names{});
 }
 
 TEST_F(SerfKeys, AUseThatFailsOnSomeMembersSaysThatTheOthersMayHaveChanged) {

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <memory>
+#include <mutex>
 #include <utility>
 
 #include "app/agent/config/removed_keys.h"
@@ -18,11 +19,38 @@ bool contains_all(const Keyring& keyring, const Keyring& keys) {
                              [&](const auto& key) { return std::ranges::count(keyring, key) > 0; });
 }
 
-std::string ignored_key_notice(const KeyPlaces& places, const std::string& file) {
+// Empty if the stored keys agree with the configured ones.
+std::string ignored_key_notice(const Keyring& stored, const Keyring& configured,
+                               const KeyPlaces& places, const std::string& file) {
+  const bool has_keys = contains_all(stored, configured);
+  if (configured.empty() || (has_keys && stored.front() == configured.front())) return {};
   return fmt::format(
-      "{} is ignored, because the keyring file '{}' exists and does not contain it. That is normal "
-      "after a key rotation; configure the current key to end this warning",
-      places.source, file);
+      "{0} is ignored, because the keyring file '{1}' exists and {2}. That is normal after a key "
+      "rotation; configure the current key to end this warning. If you have done so, this member "
+      "has missed a key change, so delete '{1}'",
+      places.source, file, has_keys ? "has another primary key" : "does not contain it");
+}
+
+// Stores the initial keys when another member joins, unless a key change comes first.
+void store_after_join(MemberKeys& member, const std::string& own_name) {
+  struct Pending {
+    std::mutex mutex;  // the writer runs on another thread
+    Keyring keys;
+  };
+  const auto pending = std::make_shared<Pending>();
+  pending->keys = member.keys;
+  member.on_event = [pending, own_name, write = member.writer](const serf::Event& event) {
+    const auto is_self = [&](const serf::Member& joined) { return joined.name == own_name; };
+    if (event.kind != serf::Event::Kind::member_join || std::ranges::all_of(event.members, is_self))
+      return;
+    const std::scoped_lock lock{pending->mutex};
+    if (!pending->keys.empty()) static_cast<void>(write(std::exchange(pending->keys, {})));
+  };
+  member.writer = [pending, write = std::move(member.writer)](KeySpan keys) {
+    const std::scoped_lock lock{pending->mutex};
+    pending->keys.clear();
+    return write(keys);
+  };
 }
 
 // For a key that the store has never held. An empty store shows that the member has run with it.
@@ -45,8 +73,7 @@ Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& pla
       return allowed.error();
   }
   MemberKeys member{stored->keys.empty() ? configured : stored->keys, {}, {}};
-  if (!contains_all(member.keys, configured))
-    member.notice = ignored_key_notice(places, places.store);
+  member.notice = ignored_key_notice(member.keys, configured, places, places.store);
   member.writer = [store, option = places.option](KeySpan keys) -> Result<void> {
     if (const auto written = store.write(keys); !written) {
       return Error{Errc::system, written.error().field,
@@ -82,15 +109,15 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
   if (lacks_key && history.exists() && known->held.empty() && member.keys != first) {
     if (const auto allowed = check_not_removed(first, places.source); !allowed)
       return allowed.error();
-    // The file stays as it is until the next change, so that a mistake can be undone.
     member.keys = first;
     member.notice = fmt::format(
-        "the keyring file '{}' is ignored, because it has never held {}. The next key change "
-        "overwrites it",
+        "the keyring file '{}' is ignored, because it has never held {}. The first join or key "
+        "change overwrites it",
         path, places.source);
+    store_after_join(member, places.member);
     return member;
   }
-  if (lacks_key) member.notice = ignored_key_notice(places, path);
+  member.notice = ignored_key_notice(member.keys, configured, places, path);
   if (!read_only && !known->has_held(key_ids(member.keys)))
     static_cast<void>(history.write(member.keys));
   return member;

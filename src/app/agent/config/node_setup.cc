@@ -39,15 +39,16 @@ Result<Endpoint> bind_address(const Settings& settings) {
                         ip_to_string(*bind)));
 }
 
-// Also sets the keyring's writer in `options`.
+// Also sets the warnings and the keyring's hooks in `setup`.
 Result<Config> swim_config(const Settings& settings, const Keyring& credentials, bool read_only,
-                           serf::Options& options, std::vector<std::string>& warnings) {
+                           NodeSetup& setup) {
   Problems problems;
   const auto bind = bind_address(settings);
   problems.check(bind);
   const auto advertised = advertised_address(settings, bind.value_or(Endpoint{}));
   problems.check(advertised);
-  const auto keys = startup_keys(settings, credentials, read_only || !problems.empty(), warnings);
+  const auto keys =
+      startup_keys(settings, credentials, read_only || !problems.empty(), setup.warnings);
   problems.check(keys);
   if (!problems.empty()) return problems.error();
   ConfigBuilder builder = settings.config_builder().value_or(ConfigBuilder{});  // checked earlier
@@ -60,7 +61,8 @@ Result<Config> swim_config(const Settings& settings, const Keyring& credentials,
       .with_reconnect_timeout(settings.reconnect_timeout);
   if (*advertised) builder.with_advertise(to_string(**advertised));
   for (const auto& key : keys->keys) builder.with_key(Bytes{key});
-  options.keyring_writer = keys->writer;
+  setup.options.keyring_writer = keys->writer;
+  setup.keys_on_event = keys->on_event;
   auto config = builder.build();
   if (!config) return start_error(settings, config.error());
   return config;
@@ -77,18 +79,19 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   }
   const auto tags = TagStore{settings}.restore(settings.tags);
   if (!tags) problems.add(setup_error(tags.error()));
-  std::vector<std::string> warnings;
-  serf::Options options;
-  const auto config =
-      swim_config(settings, credentials, read_only || !problems.empty(), options, warnings);
+  NodeSetup setup;
+  const auto config = swim_config(settings, credentials, read_only || !problems.empty(), setup);
   problems.check(config);
   if (!problems.empty()) return problems.error();
   for (const std::string& path : {settings.keyring_file, settings.tags_file}) {
     if (!is_read_only(path)) continue;
-    warnings.push_back(
+    setup.warnings.push_back(
         fmt::format("Warning: '{}' is not writable, so changes to it will be refused", path));
   }
 
+  setup.config = *config;
+  setup.has_credentials = !credentials.empty();
+  serf::Options& options = setup.options;
   options.tags = *tags;
   options.protocol = static_cast<std::uint8_t>(settings.protocol);
   options.broadcast_timeout = settings.broadcast_timeout;
@@ -104,7 +107,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   if (settings.has_snapshot()) options.snapshot_path = settings.snapshot_path;
   options.rejoin_after_leave = settings.rejoin_after_leave;
   options.retry_seeds = false;  // the Joiner retries as configured, and `join` tries once
-  return NodeSetup{*config, std::move(options), std::move(warnings), !credentials.empty()};
+  return setup;
 }
 
 Error start_error(const Settings& settings, const Error& refusal) {

@@ -4,6 +4,7 @@
 #include <gossipod/config.h>
 #include <gossipod/serf/types.h>
 
+#include "app/agent/config/member_keys.h"
 #include "app/agent/config/settings.h"
 #include "app/agent/config/state_files.h"
 
@@ -14,6 +15,7 @@ struct NodeSetup {
   serf::Options options;
   std::vector<std::string> warnings;
   bool has_credentials = false;  // a key came from GOSSIPOD_KEY or from systemd
+  decltype(MemberKeys::on_event) keys_on_event{};
 };
 
 // `credentials` are used if the settings provide no key. With `read_only`, no file is created.

@@ -24,7 +24,7 @@ Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credent
   auto member =
       member_keys(configured,
                   {settings.keyring_file, "keyring_file", default_state_path(settings, "keys"),
-                   settings.encrypt_key.empty() ? credential : "encrypt_key"},
+                   settings.encrypt_key.empty() ? credential : "encrypt_key", settings.node_name},
                   read_only);
   if (!member) return setup_error(member.error());
   if (!member->notice.empty()) warnings.push_back("Warning: " + member->notice);
