@@ -146,6 +146,7 @@ void Machine::on_node_event(swim::Event event) {
     case Kind::dead:
       roster_.on_gone(*event.who, event.kind == Kind::leave);
       keys_.audience().expect_return();
+      queries_.on_gone(std::string{event.who->name()});
       // A reporter that is no member has announced the failure, so a restart need not expect it.
       if (event.kind == Kind::dead && event.other && roster_.find(event.other->name()) == nullptr)
         context_.record_removal(event.who->name());

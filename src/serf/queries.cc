@@ -120,12 +120,19 @@ Result<void> Queries::ask(std::string_view name, std::string_view payload,
 
 void Queries::finish(LamportTime ltime) {
   const Outgoing query = std::move(outgoing_.extract(ltime).mapped());
-  for (const std::string& member : query.noticed) {
+  for (const std::string& member : query.awaited) {
     if (query.replied.contains({member, false})) continue;
-    context_.drop("response", "that of " + member + " was too large, or did not arrive over TCP");
+    context_.drop("response", "that of " + member + " was too large, or did not arrive in time");
     if (query.on_lost) query.on_lost(member);
   }
   query.on_reply(std::nullopt);
+}
+
+// A live member may have no handler, but one that has gone may have been running it.
+void Queries::on_gone(const std::string& member) {
+  for (auto& [ltime, query] : outgoing_) {
+    if (query.on_lost && query.replied.contains({member, true})) query.awaited.insert(member);
+  }
 }
 
 void Queries::repeat(LamportTime ltime, const Peer& to) {
@@ -149,7 +156,7 @@ void Queries::take(const QueryResponse& response) {
     return context_.drop("response", "too large, or not from a member");
   }
   if ((response.flags & QueryResponse::is_notice) != 0) {
-    if (sender != nullptr) query.noticed.emplace(response.from);
+    if (sender != nullptr) query.awaited.emplace(response.from);
     return;
   }
   const bool ack = (response.flags & QueryResponse::is_ack) != 0;

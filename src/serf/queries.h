@@ -42,7 +42,8 @@ class Queries {
  public:
   // Called for each reply, then with nullopt at the timeout. Never called from ask() or respond().
   using OnReply = std::function<void(std::optional<Reply>)>;
-  // Called just before that, for each member whose announced response has not arrived.
+  // Called just before that, for each member that has not responded, although it has announced a
+  // response, or has failed or left since its ack.
   using OnLost = std::function<void(const std::string& member)>;
 
   // `on_query` receives the queries whose filters match this node.
@@ -60,6 +61,7 @@ class Queries {
   void take(const QueryResponse& response);
   void take(const Relay& relay);
 
+  void on_gone(const std::string& member);
   void merge(const State& state);
   [[nodiscard]] const IncomingQuery& incoming(QueryId query) const { return incoming_.at(query); }
   [[nodiscard]] LamportTime time() const { return clock_.time(); }
@@ -74,7 +76,7 @@ class Queries {
     OnLost on_lost;
     std::string message;                               // of an internal query
     std::set<std::pair<std::string, bool>> replied{};  // sender, and whether it was an ack
-    std::set<std::string> noticed{};                   // the senders of notices
+    std::set<std::string> awaited{};                   // reported as lost unless they respond
   };
 
   void finish(LamportTime ltime);

@@ -20,7 +20,7 @@ std::string reply_text(const rpc::QueryRecord& reply) {
 
 // Members search a tag for the expression, and silently ignore a query with an invalid one.
 Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
-  auto filters = parse_tags(pairs);
+  auto filters = parse_tag_filters(pairs);
   if (!filters) return filters;
   for (auto& [tag, expression] : *filters) {
     auto pattern = serf::Pattern::compile(expression);  // "a)|(b" would escape the anchors
@@ -32,14 +32,9 @@ Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
   return filters;
 }
 
-// What may be missing from the result.
-struct Gaps {
-  std::set<std::string> silent;
-  std::set<std::string> only_acked{};
-  std::string agents_note{};
-};
-
-int show_replies(Client& client, const rpc::QueryRequest& request, bool json, Gaps& gaps) {
+// Removes the members that reply from `silent`, and stores the agent's note in `omissions`.
+int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
+                 std::set<std::string>& silent, std::string& omissions) {
   if (!json) print_line(fmt::format("Query '{}' dispatched", request.name));
   std::vector<std::string> acks;
   std::map<std::string, std::string> responses;
@@ -49,17 +44,15 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json, Ga
     if (!next) return fail("Error receiving replies", next.error());
     const rpc::QueryRecord& reply = *next;
     if (reply.type == "done") {
-      gaps.agents_note = reply.payload.bytes;
+      omissions = reply.payload.bytes;
       break;
     }
-    gaps.silent.erase(reply.from);
+    silent.erase(reply.from);
     if (!json) print_line(reply_text(reply));
     if (reply.type == "ack") {
       acks.push_back(reply.from);
-      if (!responses.contains(reply.from)) gaps.only_acked.insert(reply.from);
     } else {
       responses[reply.from] = reply.payload.bytes;
-      gaps.only_acked.erase(reply.from);
     }
   }
   if (json) {
@@ -71,17 +64,11 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json, Ga
   return 0;
 }
 
-int report_silent(const Invocation& invocation, const rpc::QueryRequest& request, Gaps& gaps) {
-  std::set<std::string>& silent = gaps.silent;
-  if (silent.empty() && gaps.only_acked.empty()) return 0;
-  const auto now = invocation.call(rpc::MembersRequest{}, "Error getting members");
-  if (!now) return 1;
-  // A live member may have no handler, but one that has gone may have been running it.
-  for (const rpc::MemberRecord& member : now->members) {
-    if (member.status != "alive" && gaps.only_acked.contains(member.name))
-      silent.insert(member.name);
-  }
-  remove_former_recipients(silent, request, now->members);
+int report_silent(const Invocation& invocation, const rpc::QueryRequest& request,
+                  std::set<std::string> silent) {
+  if (silent.empty()) return 0;
+  if (const auto now = invocation.call(rpc::MembersRequest{}, "Error getting members"))
+    remove_former_recipients(silent, request, now->members);
   if (silent.empty()) return 0;
   return fail(fmt::format("No reply from {}; see gossipod members",
                           escaped(fmt::to_string(fmt::join(silent, ", ")))));
@@ -128,12 +115,14 @@ int run_query(Invocation& invocation) {
   const auto allowed = client->may_send(request);
   const auto known = allowed ? client->call(rpc::MembersRequest{}) : allowed.error();
   if (!known) return fail("Error sending query", known.error());
-  Gaps gaps{expected_recipients(request, known->members)};
+  std::set<std::string> silent = expected_recipients(request, known->members);
   if (const auto sent = client->call(request); !sent)
     return fail("Error sending query", sent.error());
-  if (const int code = show_replies(*client, request, invocation.wants_json(), gaps)) return code;
-  const int code = report_silent(invocation, request, gaps);
-  return gaps.agents_note.empty() ? code : fail(escaped(gaps.agents_note));
+  std::string omissions;
+  if (const int code = show_replies(*client, request, invocation.wants_json(), silent, omissions))
+    return code;
+  const int code = report_silent(invocation, request, std::move(silent));
+  return omissions.empty() ? code : fail(escaped(omissions));
 }
 
 }  // namespace gossipod::app::client

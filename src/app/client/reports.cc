@@ -97,7 +97,7 @@ int run_members(Invocation& invocation) {
     fail("Deprecation warning: 'Role' has been replaced with 'Tags'");
     pairs.push_back("role=" + role);
   }
-  const auto tags = parse_tags(pairs);
+  const auto tags = parse_tag_filters(pairs);
   if (!tags) return fail("Error", tags.error());
   for (const auto& [tag, expression] : *tags) request.tags[tag] = grouped(expression);
   request.name = grouped(request.name);

@@ -1,6 +1,7 @@
 #include "app/options/flags.h"
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "app/options/flag_hint.h"
@@ -135,6 +136,13 @@ Result<serf::Tags> parse_tags(std::span<const std::string> pairs) {
     tags[pair.substr(0, equals)] = pair.substr(equals + 1);
   }
   return tags;
+}
+
+Result<serf::Tags> parse_tag_filters(std::span<const std::string> pairs) {
+  auto filters = parse_tags(pairs);
+  if (filters && filters->size() < std::set<std::string>{pairs.begin(), pairs.end()}.size())
+    return flag_error("A tag can have only one filter; write alternatives as in role=a|b");
+  return filters;
 }
 
 }  // namespace gossipod::app

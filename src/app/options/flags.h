@@ -68,5 +68,7 @@ class Flags {
 
 // Each pair is "key=value", and later pairs override earlier ones.
 [[nodiscard]] Result<serf::Tags> parse_tags(std::span<const std::string> pairs);
+// The same, but a pair cannot replace an earlier one.
+[[nodiscard]] Result<serf::Tags> parse_tag_filters(std::span<const std::string> pairs);
 
 }  // namespace gossipod::app

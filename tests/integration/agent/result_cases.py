@@ -66,8 +66,15 @@ class Results(unittest.TestCase):
                                   text=True) as query:
                 self.assertIn("Ack from 'bert'\n", query.stdout)
                 bert.stop(signal.SIGKILL)
-                self.assertIn("No reply from bert;", query.communicate(timeout=PATIENCE)[1])
+                self.assertIn("The response of bert ", query.communicate(timeout=PATIENCE)[1])
                 self.assertEqual(query.returncode, 1)
+
+    def test_a_second_filter_for_one_tag_does_not_replace_the_first(self):
+        with Agent("a", "-tag=role=web") as a:
+            for command, *name in (["members"], ["query", "q"]):
+                done = a.ask(command, "-tag=role=db", "-tag=role=web", *name, check=False)
+                self.assertEqual(done.returncode, 1)
+                self.assertIn("role=a|b", done.stderr)
 
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:

@@ -154,6 +154,20 @@ TEST_F(SerfQueries, TheSourceLearnsWhoseResponsesWereLost) {
   EXPECT_EQ(query->lost(), (Texts{"n1", "n2", "n4"}));
 }
 
+TEST_F(SerfQueries, AMemberThatGoesBetweenItsAckAndAResponseIsReported) {
+  start_cluster(5);
+  const auto query = n(1).query("q", "", {.acks = true, .timeout = 5min});
+  EXPECT_TRUE(n(2).respond(asked(2), "done"));
+  pass(1s);
+  ASSERT_TRUE(n(3).leave(5s));
+  for (const int member : {2, 3, 4}) nodes.erase(member);
+  pass(1min);
+  start(4);
+  join(4);
+  EXPECT_EQ(replies(query).size(), 6U);
+  EXPECT_EQ(query->lost(), (Texts{"n3", "n4"}));
+}
+
 TEST_F(SerfQueries, InvalidQueriesAreRejected) {
   const std::string large(1100, 'x');
   EXPECT_EQ(start(1).query("q", large).error().detail, "query exceeds limit of 1024 bytes");

@@ -351,8 +351,10 @@ void Session::refuse(const StateProblem& problem) {
 static std::string omissions(const Serf& node, const Serf::Query& query, bool may_omit_members) {
   if (!node.is_running()) return "The agent stopped before the query had ended";
   if (const auto lost = query.lost(); !lost.empty()) {
-    return fmt::format("The response of {} was too large, or did not arrive over TCP in time",
-                       fmt::join(lost, ", "));
+    return fmt::format(
+        "The response of {} was too large, did not arrive over TCP in time, or was lost "
+        "when that member failed or left",
+        fmt::join(lost, ", "));
   }
   if (!may_omit_members) return {};
   return "Members may not have been asked, because the agent has not joined its cluster or is cut "
