@@ -1,5 +1,6 @@
 // `gossipod keys`.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <unistd.h>
 
 #include "app/client/invocation.h"
@@ -47,6 +48,25 @@ int run_key_request(Client& client, const Request& request, const KeyTexts& text
   return 0;
 }
 
+// Most of them never return, so they do not block a rotation.
+void warn_of_left_members(Client& client) {
+  constexpr std::size_t shown_max = 20;
+  const auto listed = client.call(rpc::MembersRequest{});
+  if (!listed) return;
+  std::vector<std::string> names;
+  for (const rpc::MemberRecord& member : listed->members) {
+    if (member.status == "left") names.push_back(escaped(member.name));
+  }
+  if (names.empty()) return;
+  if (names.size() > shown_max) {
+    names[shown_max] = fmt::format("and {} more", names.size() - shown_max);
+    names.resize(shown_max + 1);
+  }
+  fail(fmt::format(
+      "Warning: configure the current key on these members that have left, before they return: {}",
+      fmt::join(names, ", ")));
+}
+
 }  // namespace
 
 int run_keys(Invocation& invocation) {
@@ -86,9 +106,11 @@ int run_keys(Invocation& invocation) {
                             "Successfully changed primary key!", "Error changing primary key"});
   }
   if (!remove.empty()) {
-    return run_key_request(
+    const int code = run_key_request(
         *client, rpc::RemoveKeyRequest{remove, {force}},
         {"Removing key on all members...", "Successfully removed key!", "Error removing key"});
+    if (code == 0) warn_of_left_members(*client);
+    return code;
   }
   return run_key_request(
       *client, rpc::ListKeysRequest{},

@@ -299,7 +299,8 @@ class AbsentMembers(unittest.TestCase):
             self.assertRegex(done.stderr, "left during the rotation.*: bert\\. .*-force")
             bert.start()
             a.wait_for_status("bert")
-            rotate(a)
+            a.ask("keys", "-use", NEW)
+            self.assertIn("before they return: earlier\n", a.ask("keys", "-remove", OLD).stderr)
             self.assertEqual(keys_of(a), [NEW])
 
     def test_a_restarted_member_names_one_that_left_too(self):
