@@ -14,7 +14,9 @@ UserEvents::UserEvents(Context& context, Broadcaster& broadcaster, const Snapsho
   context_.resume(Snapshot::Clock::event, snapshot.event_time);
   cutoff_.skip_seen(snapshot.seen_events);
   // The snapshot shows which events are new, including those sent while the member was down.
-  if (snapshot.is_used()) allow_replay();
+  if (!snapshot.is_used()) return;
+  allow_replay();
+  resumed_at_ = clock_.time();
 }
 
 Result<void> UserEvents::send(std::string_view name, std::string_view payload, bool coalesce,
@@ -114,6 +116,14 @@ std::string UserEvents::write(State& state) const {
 
 void UserEvents::merge(const State& state, Skip skip) {
   clock_.advance_to(state.event_time);
+  const auto resumed_at = std::exchange(resumed_at_, std::nullopt);
+  if (resumed_at && skip == Skip::nothing &&
+      state.event_time > *resumed_at + limits::serf_history) {
+    const LamportTime count = state.event_time - *resumed_at - limits::serf_history;
+    context_.drop("event",
+                  "about " + std::to_string(count) +
+                      " that were sent while this member was down are too old for a replay");
+  }
   if (state.event_time <= clock_.time()) {
     const bool skips = skip != Skip::nothing;
     if (state.event_time > 0 && (skips || cutoff_.awaits_peer_clock())) record_as_old(state);

@@ -49,6 +49,7 @@ class UserEvents {
   LamportClock clock_;
   Cutoff cutoff_{context_.now, context_.node.uses_multicast(), context_.config.stream_timeout};
   History history_;
+  std::optional<LamportTime> resumed_at_;  // the snapshot's clock, until a peer's is known
   StreamDelay stream_delay_{context_.now};
 };
 

@@ -404,6 +404,22 @@ TEST_F(SerfSnapshot, RejoinsAfterACrashAndReceivesMissedEvents) {
   }
 }
 
+TEST_F(SerfSnapshot, EventsThatAreTooOldForAReplayAreReported) {
+  start_three();
+  for (const std::size_t count : {limits::serf_history, limits::serf_history + 1}) {
+    n(3).stop();
+    pass(1min);
+    for (std::size_t i = 0; i < count; ++i) {
+      EXPECT_TRUE(n(1).event("meanwhile", std::to_string(i)));
+      pass(1s);
+    }
+    start(3);
+    pass(10s);
+    EXPECT_EQ(user_events_of(3).size(), limits::serf_history);
+    EXPECT_EQ(n(3).stats().dropped, count - limits::serf_history);
+  }
+}
+
 TEST_F(SerfSnapshot, RejoinsAfterALeaveOnlyIfConfigured) {
   for (const bool rejoin : {false, true}) {
     nodes.clear();

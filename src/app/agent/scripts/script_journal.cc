@@ -7,6 +7,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <filesystem>
 #include <system_error>
 #include <utility>
 
@@ -126,10 +127,12 @@ void ScriptJournal::sync() {
 void ScriptJournal::fail(const std::string& reason) {
   retry_at_ = std::chrono::steady_clock::now() + journal_retry_interval;
   // An outdated file would repeat events after a restart. Emptying it needs no free space.
-  const bool outdated = truncate(path_.c_str(), 0) != 0 && errno != ENOENT;
+  std::error_code ignored;
+  std::filesystem::resize_file(path_, 0, ignored);
   if (std::exchange(state_, State::failing) == State::failing) return;
-  log_.error(fmt::format("agent: Cannot store events in '{}', so a restart can {} them: {}", path_,
-                         outdated ? "lose or repeat" : "lose", reason));
+  log_.error(
+      fmt::format("agent: Cannot store events in '{}', so a restart can lose or repeat them: {}",
+                  path_, reason));
 }
 
 }  // namespace gossipod::app::agent
