@@ -66,6 +66,33 @@ class Snapshot(unittest.TestCase):
         wait_until(lambda: len(a.read("ran").split()) >= 9, lambda: a.read("ran"))
         self.assertEqual(sorted(a.read("ran").split()), [*"123456xyz"])
 
+    def test_a_service_handler_learns_which_instances_went_meanwhile(self):
+        def start(name, *flags):
+            config = {"services": [{"name": "web", "port": 80}]}
+            return self.enterContext(Agent(name, *flags, config=config))
+
+        def changes():
+            rows = [line.split("\t") for line in a.read("changes").splitlines()]
+            return [f"{row[1]}:{row[3]} {row[4]}" for row in rows]
+
+        a = start("a", "-snapshot=snap", "-event-handler=service=cat >>changes")
+        stays, left, killed, moved = [start(name, "-join", a.address)
+                                      for name in ("stays", "left", "killed", "moved")]
+        wait_until(lambda: len(changes()) == 5, changes)
+        a.stop(signal.SIGTERM)
+        left.stop()
+        killed.stop(signal.SIGKILL)
+        moved.write("config.json", {"services": [{"name": "web", "port": 81}]})
+        moved.signal(signal.SIGHUP)
+        wait_until(lambda: "web:81" in str(stays.members()["moved"]["tags"]), "the new port")
+        a.write("changes", "")
+        a.start()
+        expected = {"a:80 passing", "stays:80 passing", "moved:81 passing",
+                    "left:80 removed", "killed:80 removed", "moved:80 removed"}
+        wait_until(lambda: expected <= set(changes()), changes)
+        self.assertNotIn("stays:80 removed", changes())
+        self.assertLess(changes().index("moved:80 removed"), changes().index("moved:81 passing"))
+
     def test_agents_that_stop_together_find_each_other_again(self):
         with Agent("a", "-snapshot=snap") as a, Agent("b", "-snapshot=snap") as b:
             b.ask("join", a.address)

@@ -1,8 +1,12 @@
 #include "app/agent/catalog/dispatcher.h"
 
+#include <algorithm>
+
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/service_json.h"
+#include "app/agent/scripts/event_script.h"
+#include "app/net/on_io.h"
 #include "app/text/state_json.h"
 #include "base/text.h"
 
@@ -33,7 +37,16 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
               publish(std::move(changes), happened);
             }},
       status_{context.io, context.node, context.config, context.settings,
-              [this](const View& view) { on_view(view); }} {}
+              [this](const View& view) { on_view(view); }} {
+  // A handler keeps what it has learned, unlike the client of a stream.
+  const auto scripts = parse_event_scripts(context.settings.event_handlers);
+  const auto is_for_services = [](const EventScript& one) {
+    return one.filter.event == service_event;
+  };
+  if (std::ranges::none_of(scripts, is_for_services)) return;
+  for (const serf::Member& member : context.node.earlier_members())
+    context.catalog.add_earlier(member);
+}
 
 void Dispatcher::take_notices() {
   bool has_absent = false;
@@ -107,6 +120,12 @@ void Dispatcher::on_view(const View& view) {
   const View before = context_.directory.view();
   context_.directory.set_view(view);
   feed_.on_view(view);
+  earlier_timer_.cancel();
+  if (view.joined && !view.incomplete && !view.in_doubt) {
+    call_after(earlier_timer_, context_.config.probing_interval, [this] {
+      feed_.add(context_.catalog.remove_earlier(), std::chrono::steady_clock::now());
+    });
+  }
   if (listeners_.view) context_.on_agent([&listener = listeners_.view, view] { listener(view); });
   if (context_.directory.members().size() > 1 && !first_interface(context_.settings).empty()) {
     if (view.isolated && !before.isolated) {

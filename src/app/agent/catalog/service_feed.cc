@@ -1,5 +1,9 @@
 #include "app/agent/catalog/service_feed.h"
 
+#include <algorithm>
+#include <set>
+#include <string>
+
 #include "app/net/on_io.h"
 
 namespace gossipod::app::agent {
@@ -37,12 +41,20 @@ void ServiceFeed::await_returns() {
 
 void ServiceFeed::release() {
   if (holds()) return;
+  // A member that has an instance of the service has returned, so its removals are final.
+  std::set<std::pair<std::string, std::string>> returned;
+  for (const auto& [key, change] : held_) {
+    if (change.after) returned.emplace(change.name, change.node);
+  }
   Changes ready;
   std::erase_if(held_, [&](const auto& entry) {
-    const bool due = entry.second.after || !awaits_returns_;
-    if (due) ready.push_back(entry.second);
+    const ServiceChange& change = entry.second;
+    const bool due = !awaits_returns_ || returned.contains({change.name, change.node});
+    if (due) ready.push_back(change);
     return due;
   });
+  // An instance that has moved is removed first, as without a hold.
+  std::ranges::stable_partition(ready, [](const ServiceChange& change) { return !change.after; });
   if (!ready.empty()) sink_(std::move(ready), std::chrono::steady_clock::now());
 }
 
