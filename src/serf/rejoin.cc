@@ -14,7 +14,9 @@ void Rejoin::begin(const Snapshot& snapshot) {
     for (const Member& member : members) {
       const bool ours =
           member.name == context_.config.name || member.endpoint == context_.endpoint();
-      if (ours || member.status != status) continue;
+      if (member.status != status) continue;
+      if (ours && member.name != context_.config.name) context_.record_removal(member.name);
+      if (ours) continue;
       candidates_.push_back({member.name, member.endpoint});
       roster_.expect(member);
     }

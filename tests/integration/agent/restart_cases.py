@@ -93,6 +93,19 @@ class Snapshot(unittest.TestCase):
         self.assertNotIn("stays:80 removed", changes())
         self.assertLess(changes().index("moved:80 removed"), changes().index("moved:81 passing"))
 
+    def test_an_address_is_removed_under_its_old_name_first_and_only_once(self):
+        flags = ["-snapshot=snap", "-event-handler=service=cut -f2,5 >>changes"]
+        with Agent("old", *flags, config={"services": [{"name": "web", "port": 80}]}) as a:
+            wait_until(lambda: a.read("changes"), "the instance")
+            a.flags.append("-node=new")
+            for expected in ("old\tremoved\nnew\tpassing\n", "new\tpassing\n"):
+                a.stop()
+                for file in ("changes", "snap.handlers"):
+                    a.write(file, "")
+                a.start()
+                wait_until(lambda: "new" in a.read("changes"), "the instance")
+                self.assertEqual(a.read("changes"), expected)
+
     def test_agents_that_stop_together_find_each_other_again(self):
         with Agent("a", "-snapshot=snap") as a, Agent("b", "-snapshot=snap") as b:
             b.ask("join", a.address)

@@ -6,7 +6,6 @@
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/service_json.h"
 #include "app/agent/scripts/event_script.h"
-#include "app/net/on_io.h"
 #include "app/text/state_json.h"
 #include "base/text.h"
 
@@ -45,7 +44,7 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
   };
   if (std::ranges::none_of(scripts, is_for_services)) return;
   for (const serf::Member& member : context.node.earlier_members())
-    context.catalog.add_earlier(member);
+    feed_.expect(context.catalog.removals_of(member));
 }
 
 void Dispatcher::take_notices() {
@@ -120,12 +119,6 @@ void Dispatcher::on_view(const View& view) {
   const View before = context_.directory.view();
   context_.directory.set_view(view);
   feed_.on_view(view);
-  earlier_timer_.cancel();
-  if (view.joined && !view.incomplete && !view.in_doubt) {
-    call_after(earlier_timer_, context_.config.probing_interval, [this] {
-      feed_.add(context_.catalog.remove_earlier(), std::chrono::steady_clock::now());
-    });
-  }
   if (listeners_.view) context_.on_agent([&listener = listeners_.view, view] { listener(view); });
   if (context_.directory.members().size() > 1 && !first_interface(context_.settings).empty()) {
     if (view.isolated && !before.isolated) {

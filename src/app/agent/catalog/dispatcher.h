@@ -2,8 +2,6 @@
 // the target file.
 #pragma once
 
-#include <asio/steady_timer.hpp>
-
 #include "app/agent/catalog/context.h"
 #include "app/agent/catalog/event_log.h"
 #include "app/agent/catalog/service_discovery.h"
@@ -40,7 +38,6 @@ class Dispatcher {
   Tracker tracker_;
   TargetFile target_file_;
   ServiceFeed feed_;
-  asio::steady_timer earlier_timer_{context_.io};
   ViewDriver status_;
   EventLog::Time happened_;  // time of the event being processed
 };

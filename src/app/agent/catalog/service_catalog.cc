@@ -30,19 +30,14 @@ ServiceChange empty_change(const Provider& provider, const Service& service) {
           .service_address = service.address};
 }
 
-void add_removals(const Provider& before, const Provider& after,
-                  std::vector<ServiceChange>& changes) {
+std::vector<ServiceChange> changes_between(const Provider& before, const Provider& after) {
+  std::vector<ServiceChange> changes;
   for (const Service& service : served_services(before)) {
     if (find_served(after, before.endpoint, service) != nullptr) continue;
     ServiceChange& change = changes.emplace_back(empty_change(before, service));
     change.before = service.health;
     change.tags_before = service.tags;
   }
-}
-
-void add_changes(const Provider& before, const Provider& after,
-                 std::vector<ServiceChange>& changes) {
-  add_removals(before, after, changes);
   for (const Service& service : served_services(after)) {
     ServiceChange change = empty_change(after, service);
     change.after = service.health;
@@ -53,6 +48,7 @@ void add_changes(const Provider& before, const Provider& after,
     }
     if (!change.is_empty()) changes.push_back(std::move(change));
   }
+  return changes;
 }
 
 Provider provider_of(const MemberRecord& member, RoleTags role) {
@@ -83,12 +79,8 @@ ServiceCatalog::Update ServiceCatalog::update(const std::string& node, const Mem
   Provider next = member != nullptr ? provider_of(*member, role_) : Provider{};
   const auto place = providers_.try_emplace(node).first;
   Provider& known = place->second;
-  Update result{.first_malformed_tag = next.malformed_hash && !known.warned};
-  if (next.served) {
-    if (const auto earlier = earlier_.extract(node))
-      add_removals(earlier.mapped(), next, result.changes);
-  }
-  add_changes(known, next, result.changes);
+  Update result{.changes = changes_between(known, next),
+                .first_malformed_tag = next.malformed_hash && !known.warned};
   if (next.malformed_hash && next.malformed_hash != known.malformed_hash) ++malformed_tags_;
   next.warned = member != nullptr && (known.warned || next.malformed_hash);
 
@@ -99,17 +91,10 @@ ServiceCatalog::Update ServiceCatalog::update(const std::string& node, const Mem
   return result;
 }
 
-void ServiceCatalog::add_earlier(const serf::Member& member) {
+std::vector<ServiceChange> ServiceCatalog::removals_of(const serf::Member& member) const {
   std::vector<Service> services = services_of(member.tags, role_).services;
   clear_own_address(services, member.endpoint);
-  earlier_[member.name] = {member.name, member.endpoint, std::move(services), /*served=*/true};
-}
-
-std::vector<ServiceChange> ServiceCatalog::remove_earlier() {
-  std::vector<ServiceChange> changes;
-  for (const auto& [node, provider] : std::exchange(earlier_, {}))
-    add_removals(provider, {}, changes);
-  return changes;
+  return changes_between({member.name, member.endpoint, std::move(services), /*served=*/true}, {});
 }
 
 }  // namespace gossipod::app::agent

@@ -59,10 +59,8 @@ class ServiceCatalog {
   // Call after each change of the member `node`. `member` is null once it has been reaped.
   Update update(const std::string& node, const MemberRecord* member);
 
-  // For a member of the agent's previous run, whose instances the handlers know. The first update
-  // in which it is served reports those that it no longer has, and remove_earlier() the rest.
-  void add_earlier(const serf::Member& member);
-  [[nodiscard]] std::vector<ServiceChange> remove_earlier();
+  // The changes if this member, which the catalog need not list, lost all its instances.
+  [[nodiscard]] std::vector<ServiceChange> removals_of(const serf::Member& member) const;
 
   // Includes the instances of dead members, but not of those that are leaving or have left.
   [[nodiscard]] const Instances& instances() const { return instances_; }
@@ -72,7 +70,6 @@ class ServiceCatalog {
  private:
   RoleTags role_;
   std::map<std::string, Provider, std::less<>> providers_;
-  std::map<std::string, Provider, std::less<>> earlier_;
   Instances instances_;  // points into providers_
   std::uint64_t malformed_tags_ = 0;
 };

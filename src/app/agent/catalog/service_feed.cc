@@ -1,29 +1,66 @@
 #include "app/agent/catalog/service_feed.h"
 
 #include <algorithm>
-#include <set>
-#include <string>
 
 #include "app/net/on_io.h"
 
 namespace gossipod::app::agent {
 
+std::array<ServiceFeed::Place, 2> ServiceFeed::places_of(const ServiceChange& change) {
+  return {{{change.name, change.node, std::nullopt},
+           {change.name, change.host(), change.address.port}}};
+}
+
+bool ServiceFeed::must_wait(const ServiceChange& change) const {
+  const auto is_vacated = [this](const Place& place) { return vacated_.contains(place); };
+  return awaits_returns_ && !change.before && std::ranges::any_of(places_of(change), is_vacated);
+}
+
+void ServiceFeed::hold(const ServiceChange& change) {
+  if (!held_.emplace(change.key(), change).second || change.after) return;
+  for (const Place& place : places_of(change)) vacated_.insert(place);
+}
+
+std::optional<ServiceChange> ServiceFeed::take_held(const ServiceChange::Key& key) {
+  auto entry = held_.extract(key);
+  if (!entry) return std::nullopt;
+  if (!entry.mapped().after) {
+    for (const Place& place : places_of(entry.mapped())) vacated_.erase(vacated_.find(place));
+  }
+  return std::move(entry.mapped());
+}
+
+void ServiceFeed::expect(const Changes& removals) {
+  for (const ServiceChange& removal : removals) {
+    hold(removal);
+    expected_.emplace(removal.key(), removal);
+  }
+  if (!removals.empty()) await_returns();
+}
+
 void ServiceFeed::add(const Changes& changes, Time happened) {
+  const bool had_removals = !vacated_.empty();
   Changes ready;
   for (ServiceChange change : changes) {
-    if (const auto earlier = held_.extract(change.key())) {
-      if (awaits_returns_ && !earlier.mapped().after) await_returns();  // more may follow
-      earlier.mapped().merge(change);
-      change = earlier.mapped();
+    if (auto earlier = take_held(change.key())) {
+      if (awaits_returns_ && !earlier->after) await_returns();  // more may follow
+      earlier->merge(change);
+      change = *earlier;
+    }
+    if (const auto removal = expected_.find(change.key()); removal != expected_.end()) {
+      change.before.reset();
+      change.tags_before.clear();
+      if (!change.after) change = removal->second;
     }
     if (change.is_empty()) continue;
-    if (holds()) {
-      held_.emplace(change.key(), change);
+    if (holds() || must_wait(change)) {
+      hold(change);
     } else {
       ready.push_back(std::move(change));
     }
   }
-  if (!ready.empty()) sink_(std::move(ready), happened);
+  report(std::move(ready), happened);
+  if (had_removals && vacated_.empty()) release();
 }
 
 void ServiceFeed::on_view(const View& view) {
@@ -41,21 +78,20 @@ void ServiceFeed::await_returns() {
 
 void ServiceFeed::release() {
   if (holds()) return;
-  // A member that has an instance of the service has returned, so its removals are final.
-  std::set<std::pair<std::string, std::string>> returned;
-  for (const auto& [key, change] : held_) {
-    if (change.after) returned.emplace(change.name, change.node);
-  }
   Changes ready;
-  std::erase_if(held_, [&](const auto& entry) {
-    const ServiceChange& change = entry.second;
-    const bool due = !awaits_returns_ || returned.contains({change.name, change.node});
-    if (due) ready.push_back(change);
-    return due;
-  });
-  // An instance that has moved is removed first, as without a hold.
-  std::ranges::stable_partition(ready, [](const ServiceChange& change) { return !change.after; });
-  if (!ready.empty()) sink_(std::move(ready), std::chrono::steady_clock::now());
+  for (const auto& [key, change] : held_) {
+    if (!change.after && !awaits_returns_) ready.push_back(change);
+  }
+  for (const auto& [key, change] : held_) {
+    if (change.after && !must_wait(change)) ready.push_back(change);
+  }
+  for (const ServiceChange& change : ready) take_held(change.key());
+  report(std::move(ready), std::chrono::steady_clock::now());
+}
+
+void ServiceFeed::report(Changes changes, Time happened) {
+  for (const ServiceChange& change : changes) expected_.erase(change.key());
+  if (!changes.empty()) sink_(std::move(changes), happened);
 }
 
 }  // namespace gossipod::app::agent

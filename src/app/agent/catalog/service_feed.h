@@ -2,10 +2,16 @@
 // Held changes are merged per instance, so a partition that heals leaves none.
 #pragma once
 
+#include <array>
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
+#include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <tuple>
 #include <utility>
 #include <vector>
 
@@ -25,13 +31,26 @@ class ServiceFeed {
   ServiceFeed(asio::io_context& io, Duration return_time, Sink sink)
       : return_time_{return_time}, sink_{std::move(sink)}, timer_{io} {}
 
+  // For the instances of the agent's previous run. Each is reported as new if it returns in time,
+  // and otherwise as removed.
+  void expect(const Changes& removals);
   void add(const Changes& changes, Time happened);
   void on_view(const View& view);
 
  private:
+  // A service's name with a member, or with a host and port. Receivers identify instances by
+  // either.
+  using Place = std::tuple<std::string, std::string, std::optional<std::uint16_t>>;
+
+  [[nodiscard]] static std::array<Place, 2> places_of(const ServiceChange& change);
+  // True for a new instance in the place of a held removal, which must be reported first.
+  [[nodiscard]] bool must_wait(const ServiceChange& change) const;
+  void hold(const ServiceChange& change);
+  std::optional<ServiceChange> take_held(const ServiceChange::Key& key);
   [[nodiscard]] bool holds() const { return view_.isolated || view_.in_doubt; }
   void await_returns();
   void release();
+  void report(Changes changes, Time happened);
 
   const Duration return_time_;
   const Sink sink_;
@@ -39,6 +58,8 @@ class ServiceFeed {
   View view_;
   bool awaits_returns_ = false;
   std::map<ServiceChange::Key, ServiceChange> held_;
+  std::map<ServiceChange::Key, ServiceChange> expected_;  // until reported in either way
+  std::multiset<Place> vacated_;                          // by the removals in `held_`
 };
 
 }  // namespace gossipod::app::agent
