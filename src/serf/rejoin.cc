@@ -8,17 +8,14 @@
 namespace gossipod::serf {
 
 void Rejoin::begin(const Snapshot& snapshot) {
-  const std::vector<Member> members = snapshot.list();
-  for (const Status status : {Status::alive, Status::failed}) {
+  for (const bool failed : {false, true}) {
     const std::size_t first = candidates_.size();
-    for (const Member& member : members) {
-      const bool ours =
-          member.name == context_.config.name || member.endpoint == context_.endpoint();
-      if (member.status != status) continue;
-      if (ours && member.name != context_.config.name) context_.record_removal(member.name);
-      if (ours) continue;
-      candidates_.push_back({member.name, member.endpoint});
-      roster_.expect(member);
+    for (const auto& [name, known] : snapshot.members) {
+      const bool ours = name == context_.config.name || known.endpoint == context_.endpoint();
+      if (ours || known.failed != failed) continue;
+      candidates_.push_back({name, known.endpoint});
+      const Tags tags = known.metadata.empty() ? Tags{} : decode_tags(as_bytes(known.metadata));
+      roster_.expect({name, known.endpoint, tags, failed ? Status::failed : Status::alive});
     }
     context_.rng.shuffle(std::span{candidates_}.subspan(first));
   }

@@ -167,15 +167,6 @@ Snapshot::Replayed Snapshot::replay(std::string_view lines) {
   return replayed;
 }
 
-std::vector<Member> Snapshot::list() const {
-  std::vector<Member> all;
-  for (const auto& [name, known] : members) {
-    const Tags tags = known.metadata.empty() ? Tags{} : decode_tags(as_bytes(known.metadata));
-    all.push_back({name, known.endpoint, tags, known.failed ? Status::failed : Status::alive});
-  }
-  return all;
-}
-
 std::set<std::string> Snapshot::peer_names(const std::string& self) const {
   std::set<std::string> names{departed.begin(), departed.end()};
   for (const auto& [name, known] : members) names.insert(name);

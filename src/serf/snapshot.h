@@ -10,7 +10,6 @@
 #include <set>
 #include <string>
 #include <string_view>
-#include <vector>
 
 #include "serf/seen_messages.h"
 
@@ -38,8 +37,6 @@ struct Snapshot {
   [[nodiscard]] bool is_used() const {
     return member_time > 0 || event_time > 0 || !members.empty();
   }
-  // `members`, each alive or failed.
-  [[nodiscard]] std::vector<Member> list() const;
   // The other members by which `self` recognizes its cluster, including those that are gone.
   [[nodiscard]] std::set<std::string> peer_names(const std::string& self) const;
 

@@ -79,7 +79,8 @@ Result<int> Agent::run() {
                         [this](const View& view) {
                           unit_.on_view(view);
                           backend_.on_view(view);
-                        }});
+                        }},
+                       scripts_.known_instances());
   if (!addresses) return addresses.error();
   if (auto started = start_log(); !started) return started.error();
   telemetry_.start(settings_);

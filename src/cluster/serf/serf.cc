@@ -123,7 +123,6 @@ bool Serf::rejoining() const { return impl_->core().rejoining(); }
 std::map<std::string, Endpoint> Serf::snapshot_peers() const {
   return impl_->core().snapshot_peers();
 }
-std::vector<serf::Member> Serf::earlier_members() const { return impl_->core().earlier_members(); }
 
 // --- Queries of local state
 

@@ -51,7 +51,6 @@ Result<void> SerfCore::load() {
   auto loaded = files_->load();
   if (!loaded) return loaded.error();
   loaded_ = *std::move(loaded);
-  earlier_members_ = loaded_.snapshot.list();
   return {};
 }
 

@@ -40,9 +40,6 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
     const std::scoped_lock lock{snapshot_peers_mutex_};
     return snapshot_peers_;
   }
-  [[nodiscard]] const std::vector<serf::Member>& earlier_members() const {
-    return earlier_members_;
-  }
 
   // Null after close().
   [[nodiscard]] const serf::Machine* machine() const { return machine_.get(); }
@@ -140,7 +137,6 @@ class SerfCore final : public Layer, public std::enable_shared_from_this<SerfCor
   std::deque<KeyTask> key_orders_;  // the first one is running
   mutable std::mutex snapshot_peers_mutex_;
   std::map<std::string, Endpoint> snapshot_peers_;  // only the event loop changes it
-  std::vector<serf::Member> earlier_members_;       // constant after load()
   std::atomic<bool> name_in_use_ = false;
   std::atomic<bool> rejoining_ = false;
   StateFiles::Loaded loaded_;

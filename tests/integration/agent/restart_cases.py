@@ -87,10 +87,13 @@ class Snapshot(unittest.TestCase):
         wait_until(lambda: "web:81" in str(stays.members()["moved"]["tags"]), "the new port")
         a.write("changes", "")
         a.start()
+        a.wait_for_status("stays")
+        a.stop(signal.SIGKILL)  # the snapshot is up to date, but the removals are still held
+        a.start()
         expected = {"a:80 passing", "stays:80 passing", "moved:81 passing",
                     "left:80 removed", "killed:80 removed", "moved:80 removed"}
         wait_until(lambda: expected <= set(changes()), changes)
-        self.assertNotIn("stays:80 removed", changes())
+        self.assertFalse({"a:80 removed", "stays:80 removed"} & set(changes()))
         self.assertLess(changes().index("moved:80 removed"), changes().index("moved:81 passing"))
 
     def test_an_address_is_removed_under_its_old_name_first_and_only_once(self):
@@ -100,8 +103,7 @@ class Snapshot(unittest.TestCase):
             a.flags.append("-node=new")
             for expected in ("old\tremoved\nnew\tpassing\n", "new\tpassing\n"):
                 a.stop()
-                for file in ("changes", "snap.handlers"):
-                    a.write(file, "")
+                a.write("changes", "")
                 a.start()
                 wait_until(lambda: "new" in a.read("changes"), "the instance")
                 self.assertEqual(a.read("changes"), expected)

@@ -46,7 +46,8 @@ Result<void> ServiceDiscovery::check(const Settings& settings) {
 }
 
 Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
-                                                            rpc::Backend&, Listeners listeners) {
+                                                            rpc::Backend&, Listeners listeners,
+                                                            const std::vector<ServiceChange>&) {
   if (const auto checked = check(state_->settings); !checked) return checked.error();
   State& s = *state_;
   s.listeners = std::move(listeners);

@@ -1,11 +1,8 @@
 #include "app/agent/catalog/dispatcher.h"
 
-#include <algorithm>
-
 #include "app/agent/catalog/limits.h"
 #include "app/agent/catalog/member_json.h"
 #include "app/agent/catalog/service_json.h"
-#include "app/agent/scripts/event_script.h"
 #include "app/text/state_json.h"
 #include "base/text.h"
 
@@ -36,16 +33,7 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
               publish(std::move(changes), happened);
             }},
       status_{context.io, context.node, context.config, context.settings,
-              [this](const View& view) { on_view(view); }} {
-  // A handler keeps what it has learned, unlike the client of a stream.
-  const auto scripts = parse_event_scripts(context.settings.event_handlers);
-  const auto is_for_services = [](const EventScript& one) {
-    return one.filter.event == service_event;
-  };
-  if (std::ranges::none_of(scripts, is_for_services)) return;
-  for (const serf::Member& member : context.node.earlier_members())
-    feed_.expect(context.catalog.removals_of(member));
-}
+              [this](const View& view) { on_view(view); }} {}
 
 void Dispatcher::take_notices() {
   bool has_absent = false;

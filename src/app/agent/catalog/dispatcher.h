@@ -21,6 +21,7 @@ class Dispatcher {
   void take_notices();
   void on_event(const Event& event, EventLog::Time happened);
   void on_user_event(const serf::Event& event);
+  void expect(const ServiceFeed::Changes& removals) { feed_.expect(removals); }
   void on_progress(JoinProgress progress) { status_.on_progress(progress); }
 
  private:

@@ -91,10 +91,4 @@ ServiceCatalog::Update ServiceCatalog::update(const std::string& node, const Mem
   return result;
 }
 
-std::vector<ServiceChange> ServiceCatalog::removals_of(const serf::Member& member) const {
-  std::vector<Service> services = services_of(member.tags, role_).services;
-  clear_own_address(services, member.endpoint);
-  return changes_between({member.name, member.endpoint, std::move(services), /*served=*/true}, {});
-}
-
 }  // namespace gossipod::app::agent

@@ -59,9 +59,6 @@ class ServiceCatalog {
   // Call after each change of the member `node`. `member` is null once it has been reaped.
   Update update(const std::string& node, const MemberRecord* member);
 
-  // The changes if this member, which the catalog need not list, lost all its instances.
-  [[nodiscard]] std::vector<ServiceChange> removals_of(const serf::Member& member) const;
-
   // Includes the instances of dead members, but not of those that are leaving or have left.
   [[nodiscard]] const Instances& instances() const { return instances_; }
   [[nodiscard]] std::uint64_t malformed_tags() const { return malformed_tags_; }

@@ -119,15 +119,16 @@ serf::Tags ServiceDiscovery::tags(const Settings& settings) {
   return {{std::string{version_tag}, GOSSIPOD_VERSION_TEXT}};
 }
 
-Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(const Serf& node, const Config& config,
-                                                            rpc::Backend& backend,
-                                                            Listeners listeners) {
+Result<ServiceDiscovery::Addresses> ServiceDiscovery::start(
+    const Serf& node, const Config& config, rpc::Backend& backend, Listeners listeners,
+    const std::vector<ServiceChange>& earlier) {
   State& s = *state_;
   s.listeners = std::move(listeners);
   // NOLINTNEXTLINE(modernize-make-unique): an aggregate
   s.context.reset(
       new Context{s.io, s.agent_io, s.settings, config, node, *s.monitor, backend, s.log});
   auto addresses = s.services.emplace(*s.context, *s.notices, s.listeners).listen(s.settings);
+  s.services->dispatcher.expect(earlier);
   // Start the thread even after an error: a stopping node waits until its events are consumed.
   s.thread = std::thread{[&s] {
     ::pthread_setname_np(::pthread_self(), "discovery");

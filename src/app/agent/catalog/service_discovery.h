@@ -43,9 +43,10 @@ class ServiceDiscovery {
   // Tags that the agent advertises in addition to the configured ones.
   [[nodiscard]] static serf::Tags tags(const Settings& settings);
 
-  // Borrows all arguments until stop(). Errors name the offending config key.
+  // Borrows all arguments until stop(). Errors name the offending config key. `earlier` has the
+  // removals of the instances that handlers know, which are reported unless these still exist.
   Result<Addresses> start(const Serf& node, const Config& config, rpc::Backend& backend,
-                          Listeners listeners);
+                          Listeners listeners, const std::vector<ServiceChange>& earlier);
   // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 

@@ -26,8 +26,8 @@ std::string journal_errno() { return std::generic_category().message(errno); }
 
 }  // namespace
 
-Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
-  const std::string path = optional_state_path(settings, "handlers");
+Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::string& kind) {
+  const std::string path = optional_state_path(settings, kind);
   struct stat status {};
   if (stat(path.c_str(), &status) != 0) return DecodedJournal{};
   const auto refusal = [&](const std::string& reason) {
@@ -47,8 +47,9 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings) {
   return journal;
 }
 
-void ScriptJournal::open(const Settings& settings, JournalEntries entries) {
-  path_ = optional_state_path(settings, "handlers");
+void ScriptJournal::open(const Settings& settings, JournalEntries entries,
+                         const std::string& kind) {
+  path_ = optional_state_path(settings, kind);
   if (path_.empty()) return;
   state_ = State::storing;
   entries_ = std::move(entries);
@@ -67,6 +68,10 @@ bool ScriptJournal::on_start(const ScriptJob& job) {
 }
 
 void ScriptJournal::on_finish(const ScriptJob& job) { advance(job, Progress::finished); }
+
+void ScriptJournal::cancel(const ScriptJob& job) {
+  if (advance(job, Progress::started)) on_finish(job);
+}
 
 void ScriptJournal::flush() {
   if (state_ == State::failing) rewrite();

@@ -22,12 +22,13 @@ namespace gossipod::app::agent {
 class ScriptJournal {
  public:
   // Changes nothing. A missing file has no entries.
-  [[nodiscard]] static Result<DecodedJournal> read(const Settings& settings);
+  [[nodiscard]] static Result<DecodedJournal> read(const Settings& settings,
+                                                   const std::string& kind = "handlers");
 
   explicit ScriptJournal(Log& log) : log_{log} {}
 
   // Replaces the content of the file. A missing one is created for the first entry.
-  void open(const Settings& settings, JournalEntries entries);
+  void open(const Settings& settings, JournalEntries entries, const std::string& kind = "handlers");
   // False if there is no place for the file, and while it cannot be written.
   [[nodiscard]] bool is_storing() const { return state_ == State::storing; }
   [[nodiscard]] bool is_taken_over() const { return state_ == State::taken_over; }
@@ -38,6 +39,8 @@ class ScriptJournal {
   // start while this one still waits for its handlers.
   [[nodiscard]] bool on_start(const ScriptJob& job);
   void on_finish(const ScriptJob& job);
+  // Records a waiting job as finished, without a sync.
+  void cancel(const ScriptJob& job);
   // Makes everything durable, with a last attempt if the file could not be written.
   void flush();
 

@@ -46,6 +46,7 @@ Scripts::Scripts(asio::io_context& io, Log& log, Hooks hooks)
 Result<void> Scripts::open(const Settings& settings) {
   auto stored = ScriptJournal::read(settings);
   if (!stored) return stored.error();
+  if (auto opened = instances_.open(settings); !opened) return opened;
   configure(settings);
   if (stored->truncated) log_.warn("agent: The incomplete end of the handler journal was skipped");
   log_interrupted(stored->entries);
@@ -116,7 +117,12 @@ bool Scripts::take_interrupted(const serf::Event& event) {
 }
 
 void Scripts::on_service_changes(const std::vector<ServiceChange>& changes) {
-  for (const ServiceChange& change : changes) enqueue({.change = change});
+  // The next process reports the net changes. This agent's own leave is not among them.
+  if (suspended_) return;
+  for (const ServiceChange& change : changes) {
+    enqueue({.change = change});
+    instances_.on_change(change, !commands_for({.change = change}).empty());
+  }
   start_ready();
 }
 
@@ -173,6 +179,7 @@ void Scripts::abandon() {
     if (active.run->state() != ScriptRun::State::running) conclude(active);
   }
   journal_.flush();
+  instances_.flush();
   for (const auto& [command, count] : queue_.clear()) {
     log_dropped(command);
     if (stores_events() || journal_.is_taken_over()) continue;

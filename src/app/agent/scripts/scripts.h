@@ -16,6 +16,7 @@
 #include "app/agent/config/settings.h"
 #include "app/agent/log/log.h"
 #include "app/agent/scripts/event_script.h"
+#include "app/agent/scripts/known_instances.h"
 #include "app/agent/scripts/script_journal.h"
 #include "app/agent/scripts/script_queue.h"
 #include "cluster/events/serf_queue.h"
@@ -46,6 +47,7 @@ class Scripts {
 
   void on_event(const serf::Event& event);
   void on_service_changes(const std::vector<ServiceChange>& changes);
+  [[nodiscard]] std::vector<ServiceChange> known_instances() const { return instances_.removals(); }
   void reap();  // call after SIGCHLD
   [[nodiscard]] bool idle() const { return active_.empty(); }
   [[nodiscard]] bool stores_events() const { return journal_.is_storing(); }
@@ -81,6 +83,7 @@ class Scripts {
   cluster::SerfQueue membership_{0};
   ScriptQueue queue_;
   ScriptJournal journal_{log_};
+  KnownInstances instances_{log_};
   std::vector<std::shared_ptr<const serf::Event>> interrupted_;  // in the earlier process
   bool awaits_start_ = false;
   bool suspended_ = false;
