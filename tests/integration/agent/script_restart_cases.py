@@ -202,6 +202,12 @@ class ScriptRestart(unittest.TestCase):
                 "service blue", "web\tdb\t10.0.0.2\t80\tfailing\tpassing"])
             self.assertIn("was interrupted during 'user:deploy'", a.output())
 
+    def test_the_released_list_of_instances_is_read(self):
+        files = {"snap.instances": (TESTS / "released/instances.1").read_bytes()}
+        with Agent("a", "-snapshot=snap", "-event-handler=service=cat >>ran", files=files) as a:
+            self.assertEqual(wait_for_lines(a, "ran", 1),
+                             ["web\told\t127.0.0.1\t80\tremoved\tpassing"])
+
     def test_an_unknown_file_is_refused_and_kept(self):
         for content, reason in (("gossipod handlers 2\n", "needs a newer agent"),
                                 ("{}", "not a handler journal")):
