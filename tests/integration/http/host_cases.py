@@ -94,6 +94,12 @@ class SharedHosts(HostCase):
         a.wait_for_answer("/readyz")
         self.wait_for_equal(lambda: a.read("changes"), "api\tx\tpassing\n")
 
+    def test_an_isolated_agent_reports_its_own_instances(self):
+        a = self.agent("a", "-retry-join", on("127.0.4.2"), "-tag=role=web", HANDLER,
+                       address=on("127.0.4.1"))
+        self.wait_for_equal(lambda: a.read("changes"), "web\ta\tpassing\n")
+        self.assertTrue(a.get("/v1/services")["blind"])
+
     def test_a_host_that_only_a_local_member_reports_is_no_contact(self):
         a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
         b = self.agent("b", "-join", a.address, address=on("127.0.4.2"))

@@ -28,7 +28,7 @@ Dispatcher::Dispatcher(Context& context, NoticeQueue& notices, EventLog& events,
                  update_services(member.name, std::chrono::steady_clock::now());
                }},
       target_file_{context},
-      feed_{context.io, 5 * context.config.probing_interval,
+      feed_{context.io, context.config.name, 5 * context.config.probing_interval,
             [this](ServiceFeed::Changes changes, EventLog::Time happened) {
               publish(std::move(changes), happened);
             }},

@@ -46,7 +46,7 @@ class ServiceDiscovery {
   // Borrows all arguments until stop(). Errors name the offending config key. `earlier` has the
   // removals of the instances that handlers know, which are reported unless these still exist.
   Result<Addresses> start(const Serf& node, const Config& config, rpc::Backend& backend,
-                          Listeners listeners, const std::vector<ServiceChange>& earlier);
+                          Listeners listeners, const std::vector<ServiceChange>& earlier = {});
   // Closes the ports. Call after the node has stopped. Idempotent.
   void stop();
 

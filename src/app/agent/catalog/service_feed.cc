@@ -12,8 +12,10 @@ std::array<ServiceFeed::Place, 2> ServiceFeed::places_of(const ServiceChange& ch
 }
 
 bool ServiceFeed::must_wait(const ServiceChange& change) const {
+  if ((view_.isolated || view_.in_doubt) && change.node != own_name_) return true;
+  // A new instance follows the removal of the one whose place it takes.
   const auto is_vacated = [this](const Place& place) { return vacated_.contains(place); };
-  return awaits_returns_ && !change.before && std::ranges::any_of(places_of(change), is_vacated);
+  return !change.before && std::ranges::any_of(places_of(change), is_vacated);
 }
 
 void ServiceFeed::hold(const ServiceChange& change) {
@@ -53,7 +55,7 @@ void ServiceFeed::add(const Changes& changes, Time happened) {
       if (!change.after) change = removal->second;
     }
     if (change.is_empty()) continue;
-    if (holds() || must_wait(change)) {
+    if (must_wait(change)) {
       hold(change);
     } else {
       ready.push_back(std::move(change));
@@ -77,15 +79,16 @@ void ServiceFeed::await_returns() {
 }
 
 void ServiceFeed::release() {
-  if (holds()) return;
   Changes ready;
-  for (const auto& [key, change] : held_) {
-    if (!change.after && !awaits_returns_) ready.push_back(change);
-  }
-  for (const auto& [key, change] : held_) {
-    if (change.after && !must_wait(change)) ready.push_back(change);
-  }
-  for (const ServiceChange& change : ready) take_held(change.key());
+  const auto take_due = [&](bool removals) {
+    const std::size_t first = ready.size();
+    for (const auto& [key, change] : held_) {
+      if (change.after.has_value() != removals && !must_wait(change)) ready.push_back(change);
+    }
+    for (std::size_t at = first; at < ready.size(); ++at) take_held(ready[at].key());
+  };
+  if (!awaits_returns_) take_due(/*removals=*/true);
+  take_due(/*removals=*/false);
   report(std::move(ready), std::chrono::steady_clock::now());
 }
 

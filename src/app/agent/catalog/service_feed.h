@@ -1,5 +1,6 @@
 // ServiceFeed: passes on service changes, but holds them while the agent's view is unreliable.
-// Held changes are merged per instance, so a partition that heals leaves none.
+// Held changes are merged per instance, so a partition that heals leaves none. The agent's own
+// instances do not depend on the view.
 #pragma once
 
 #include <array>
@@ -28,8 +29,11 @@ class ServiceFeed {
 
   // The first member that responds ends the isolation. The others have `return_time` to follow
   // before their instances are reported as removed.
-  ServiceFeed(asio::io_context& io, Duration return_time, Sink sink)
-      : return_time_{return_time}, sink_{std::move(sink)}, timer_{io} {}
+  ServiceFeed(asio::io_context& io, std::string own_name, Duration return_time, Sink sink)
+      : own_name_{std::move(own_name)},
+        return_time_{return_time},
+        sink_{std::move(sink)},
+        timer_{io} {}
 
   // For the instances of the agent's previous run. Each is reported as new if it returns in time,
   // and otherwise as removed.
@@ -43,15 +47,14 @@ class ServiceFeed {
   using Place = std::tuple<std::string, std::string, std::optional<std::uint16_t>>;
 
   [[nodiscard]] static std::array<Place, 2> places_of(const ServiceChange& change);
-  // True for a new instance in the place of a held removal, which must be reported first.
   [[nodiscard]] bool must_wait(const ServiceChange& change) const;
   void hold(const ServiceChange& change);
   std::optional<ServiceChange> take_held(const ServiceChange::Key& key);
-  [[nodiscard]] bool holds() const { return view_.isolated || view_.in_doubt; }
   void await_returns();
   void release();
   void report(Changes changes, Time happened);
 
+  const std::string own_name_;
   const Duration return_time_;
   const Sink sink_;
   asio::steady_timer timer_;
