@@ -108,6 +108,22 @@ class Snapshot(unittest.TestCase):
                 wait_until(lambda: "new" in a.read("changes"), "the instance")
                 self.assertEqual(a.read("changes"), expected)
 
+    def test_a_run_without_the_service_handler_loses_no_removal(self):
+        handler = "-event-handler=service=cut -f2,5 >>changes"
+        with (Agent("a", "-snapshot=snap", handler) as a,
+              Agent("b", "-join", a.address, "-tag=role=web") as b):
+            wait_until(lambda: a.read("changes"), "the instance")
+            a.stop()
+            a.flags.remove(handler)
+            a.start()
+            a.wait_for_status("b")
+            b.stop()
+            a.wait_for_line("Received event: member-leave")
+            a.stop()
+            a.flags.append(handler)
+            a.start()
+            wait_until(lambda: a.read("changes").endswith("b\tremoved\n"), "the removal")
+
     def test_agents_that_stop_together_find_each_other_again(self):
         with Agent("a", "-snapshot=snap") as a, Agent("b", "-snapshot=snap") as b:
             b.ask("join", a.address)

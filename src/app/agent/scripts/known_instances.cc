@@ -16,13 +16,12 @@ Result<void> KnownInstances::open(const Settings& settings) {
   return {};
 }
 
-void KnownInstances::on_change(const ServiceChange& change, bool has_handler) {
+void KnownInstances::on_reported(const ServiceChange& change) {
   if (!change.after) {
     if (const auto known = numbers_.extract(change.key()))
       journal_.cancel({.command = {}, .event = {}, .event_number = known.mapped()});
     return;
   }
-  if (!has_handler) return;
   ServiceChange removal = change;
   removal.before = std::exchange(removal.after, std::nullopt);
   removal.tags_before = std::exchange(removal.tags_after, {});

@@ -18,8 +18,7 @@ class KnownInstances {
   explicit KnownInstances(Log& log) : journal_{log} {}
 
   Result<void> open(const Settings& settings);
-  // An instance is added only if it `has_handler`.
-  void on_change(const ServiceChange& change, bool has_handler);
+  void on_reported(const ServiceChange& change);
   [[nodiscard]] std::vector<ServiceChange> removals() const;
   void flush() { journal_.flush(); }
 

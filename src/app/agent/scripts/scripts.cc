@@ -120,10 +120,18 @@ void Scripts::on_service_changes(const std::vector<ServiceChange>& changes) {
   // The next process reports the net changes. This agent's own leave is not among them.
   if (suspended_) return;
   for (const ServiceChange& change : changes) {
+    if (commands_for({.change = change}).empty()) continue;
     enqueue({.change = change});
-    instances_.on_change(change, !commands_for({.change = change}).empty());
+    instances_.on_reported(change);
   }
   start_ready();
+}
+
+std::vector<ServiceChange> Scripts::known_instances() const {
+  std::vector<ServiceChange> removals = instances_.removals();
+  std::erase_if(removals,
+                [this](const ServiceChange& one) { return commands_for({.change = one}).empty(); });
+  return removals;
 }
 
 std::vector<std::string> Scripts::commands_for(const JournalEntry& entry) const {

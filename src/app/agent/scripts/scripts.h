@@ -47,7 +47,8 @@ class Scripts {
 
   void on_event(const serf::Event& event);
   void on_service_changes(const std::vector<ServiceChange>& changes);
-  [[nodiscard]] std::vector<ServiceChange> known_instances() const { return instances_.removals(); }
+  // As removals, for the configured handlers.
+  [[nodiscard]] std::vector<ServiceChange> known_instances() const;
   void reap();  // call after SIGCHLD
   [[nodiscard]] bool idle() const { return active_.empty(); }
   [[nodiscard]] bool stores_events() const { return journal_.is_storing(); }
