@@ -296,8 +296,9 @@ Result<void> Queries::reply(const IncomingQuery& query, std::uint32_t flags,
 void Queries::send_notice(const IncomingQuery& query) {
   const QueryResponse notice{query.ltime, query.id, context_.config.name, QueryResponse::is_notice};
   if (query.is_local) return take(notice);
-  if (query.sends_receipts && is_member({query.endpoint, query.source}))
-    receipts_.send(notice, *roster_.find(query.source), query.deadline);
+  if (!query.sends_receipts || !is_member({query.endpoint, query.source})) return;
+  receipts_.send(notice, *roster_.find(query.source), query.deadline);
+  if (query.relay_factor > 0) relay(query, as_bytes(encode(notice)));
 }
 
 void Queries::send_over_tcp(const Peer& member, Bytes message) {

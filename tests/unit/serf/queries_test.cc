@@ -154,6 +154,16 @@ TEST_F(SerfQueries, TheSourceLearnsWhoseResponsesWereLost) {
   EXPECT_EQ(query->lost(), (Texts{"n1", "n2", "n4"}));
 }
 
+TEST_F(SerfQueries, ALostResponseIsReportedIfOnlyRelaysReachTheSource) {
+  start_cluster(3);
+  const auto query = n(1).query("q", "", {.relay_factor = 1});
+  const QueryId id = asked(3);
+  loop->cut_both_ways(seen(3, 3).endpoint, seen(1, 1).endpoint);
+  EXPECT_TRUE(n(3).respond(id, std::string(3000, 'x')));
+  EXPECT_EQ(replies(query), Texts{});
+  EXPECT_EQ(query->lost(), Texts{"n3"});
+}
+
 TEST_F(SerfQueries, AMemberThatGoesBetweenItsAckAndAResponseIsReported) {
   start_cluster(5);
   const auto query = n(1).query("q", "", {.acks = true, .timeout = 5min});
