@@ -100,6 +100,17 @@ class SharedHosts(HostCase):
         self.wait_for_equal(lambda: a.read("changes"), "web\ta\tpassing\n")
         self.assertTrue(a.get("/v1/services")["blind"])
 
+    def test_an_isolated_agent_reports_its_instance_of_a_shared_address(self):
+        config = {"services": [{"name": "web", "port": 80, "address": "192.0.2.1"}]}
+        a = self.agent("a", "-snapshot=snap", HANDLER, address=on("127.0.4.1"), config=config)
+        b = self.agent("b", "-join", a.address, address=on("127.0.4.2"), config=config)
+        wait_until(lambda: "b\tpassing" in a.read("changes"), "both instances")
+        a.stop()
+        b.stop(signal.SIGKILL)
+        a.write("changes", "")
+        a.start()
+        self.wait_for_equal(lambda: a.read("changes"), "web\ta\tpassing\n")
+
     def test_a_host_that_only_a_local_member_reports_is_no_contact(self):
         a = self.agent("a", "-snapshot=snap", address=on("127.0.4.1"))
         b = self.agent("b", "-join", a.address, address=on("127.0.4.2"))

@@ -1,7 +1,5 @@
 #include "app/agent/catalog/service_feed.h"
 
-#include <algorithm>
-
 #include "app/net/on_io.h"
 
 namespace gossipod::app::agent {
@@ -12,10 +10,13 @@ std::array<ServiceFeed::Place, 2> ServiceFeed::places_of(const ServiceChange& ch
 }
 
 bool ServiceFeed::must_wait(const ServiceChange& change) const {
-  if ((view_.isolated || view_.in_doubt) && change.node != own_name_) return true;
-  // A new instance follows the removal of the one whose place it takes.
-  const auto is_vacated = [this](const Place& place) { return vacated_.contains(place); };
-  return !change.before && std::ranges::any_of(places_of(change), is_vacated);
+  const bool is_blind = view_.isolated || view_.in_doubt;
+  if (is_blind && change.node != own_name_) return true;
+  if (change.before) return false;
+  // A new instance follows the removal of the one whose place it takes. Those of other members
+  // are uncertain while the agent is blind.
+  const auto [member, address] = places_of(change);
+  return vacated_.contains(member) || (!is_blind && vacated_.contains(address));
 }
 
 void ServiceFeed::hold(const ServiceChange& change) {
