@@ -7,6 +7,7 @@ import unittest
 
 from support.agents import OURS, Agent
 from support.harness import PATIENCE
+from support.steady_ports import steady_port
 from support.waiting import wait_until
 
 
@@ -75,6 +76,15 @@ class Results(unittest.TestCase):
                 done = a.ask(command, "-tag=role=db", "-tag=role=web", *name, check=False)
                 self.assertEqual(done.returncode, 1)
                 self.assertIn("role=a|b", done.stderr)
+
+    def test_a_query_succeeds_once_a_seed_has_joined_the_agent(self):
+        seed = f"127.0.4.2:{steady_port()}"
+        with Agent("a", "-retry-join", seed, "-retry-interval=1h",
+                   address=f"127.0.4.1:{steady_port()}") as a:
+            a.wait_for_line("Join failed")
+            with Agent("b", "-join", a.address, address=seed):
+                wait_until(lambda: a.ask("query", "-timeout=1s", "q", check=False).returncode == 0,
+                           "a complete query")
 
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:
