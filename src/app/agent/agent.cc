@@ -225,9 +225,6 @@ bool Agent::take_event() {
               (event->from.empty() ? "; raise event_queue_bytes" : " from " + quote(event->from)));
     return true;
   }
-  const auto is_peer = [this](const serf::Member& one) { return one.name != settings_.node_name; };
-  if (event->kind == serf::Event::Kind::member_join && std::ranges::any_of(event->members, is_peer))
-    joiner_.retry_now();
   if (setup_.keys_on_event) setup_.keys_on_event(*event);
   log_.info("agent: Received event: " + event_title(*event));
   services_.on_members(event->members);

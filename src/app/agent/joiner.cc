@@ -141,19 +141,12 @@ void Joiner::retry(Retries retries) {
   retries_.first ? on_attempt(*retries_.first) : attempt();
 }
 
-void Joiner::retry_now() {
-  skips_wait_ = true;
-  if (timer_.cancel() > 0) schedule_attempt();
-}
-
 void Joiner::schedule_attempt() {
-  if (skips_wait_) --attempts_;  // an early attempt does not count towards retry_max_attempts
-  call_after(timer_, skips_wait_ ? Duration{} : settings_.retry_interval, [this] { attempt(); });
+  call_after(timer_, settings_.retry_interval, [this] { attempt(); });
 }
 
 void Joiner::attempt() {
   if (stopped_) return;
-  skips_wait_ = false;
   log_.info(fmt::format("agent: Joining cluster...(replay: {})", settings_.replay_on_join));
   join(retries_.seeds, [this](const Result<JoinReport>& report) { on_attempt(report); });
 }

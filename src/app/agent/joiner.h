@@ -44,8 +44,6 @@ class Joiner {
   // For a report of the previous function.
   [[nodiscard]] static bool reached_peer(const JoinReport& report);
   void retry(Retries retries);
-  // Skips the wait before the next attempt, if any. A member that joins this agent may be a seed.
-  void retry_now();
   void stop_retrying();
   [[nodiscard]] serf::Replay configured_replay() const;
 
@@ -67,7 +65,6 @@ class Joiner {
   std::vector<std::string> kept_seeds_;  // of start_join and retry_join
   std::int64_t attempts_ = 0;
   bool self_answered_ = false;  // then retry_max_attempts does not apply, as in Serf
-  bool skips_wait_ = false;
   bool stopped_ = false;
   std::shared_ptr<Shell> shell_ = std::make_shared<Shell>();
   std::optional<SeedFeed> feed_;

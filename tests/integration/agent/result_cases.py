@@ -86,6 +86,16 @@ class Results(unittest.TestCase):
                 wait_until(lambda: a.ask("query", "-timeout=1s", "q", check=False).returncode == 0,
                            "a complete query")
 
+    def test_a_query_succeeds_on_a_joined_agent_whose_seed_is_down(self):
+        def succeeds():
+            return a.ask("query", "-timeout=1s", "q", check=False).returncode == 0
+
+        with Agent("a", "-retry-join", f"127.0.4.3:{steady_port()}", "-blind-max=1s",
+                   address=f"127.0.4.1:{steady_port()}") as a:
+            self.assertEqual([succeeds() for _ in range(3)], [False] * 3)  # also after blind_max
+            with Agent("b", "-join", a.address, address=f"127.0.4.2:{steady_port()}"):
+                wait_until(succeeds, "a complete query")
+
     def test_an_advertised_host_has_the_bound_port(self):
         with Agent("a", "-advertise=127.0.0.1") as a:
             self.assertEqual(a.members()["a"]["addr"], a.address)

@@ -370,7 +370,8 @@ void Session::handle(const QueryRequest& request) {
       .relay_factor = request.relay_factor,
       .timeout = Duration{request.timeout_ns < 0 ? 1 : request.timeout_ns}};  // 0 is the default
   const View view = context_.backend.view();
-  const bool may_omit_members = options.nodes.empty() && (view.incomplete || view.awaits_seed);
+  const bool may_omit_members =
+      options.nodes.empty() && (view.incomplete || (view.awaits_seed && view.alone));
   auto done = resume<Serf::Query>([this, may_omit_members](const Result<Serf::Query>& query) {
     if (!query) {
       context_.log.warn("agent: failed to start user query: " + error_text(query.error()));
