@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 include(cmake/version.cmake)
 project(gossipod VERSION ${gossipod_version} LANGUAGES CXX
         DESCRIPTION "Cluster membership and failure detection (SWIM), compatible with memberlist")

@@ -11,7 +11,7 @@ option(GOSSIPOD_QUICK_BUILD "Precompiled headers for tests, joined sources" ON)
 set(gossipod_merged OFF)
 if(GOSSIPOD_QUICK_BUILD AND NOT (GOSSIPOD_TESTS OR GOSSIPOD_FUZZ OR GOSSIPOD_SANITIZE))
   set(gossipod_merged ON)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 12)
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
     # The first skips garbage collections below 512 MiB, which these units exceed anyway. The second
     # keeps an unoptimised build from emitting a function for each std::move and std::forward.
     target_compile_options(gossipod_options INTERFACE

@@ -110,7 +110,7 @@ THIRD_PARTY = {
     "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),
-    "fmt/": ("src/app/", "sim/", "include/gossipod/fmt.h", "tests/"),
+    "fmt/": ("include/gossipod/fmt.h", "tests/"),
     "spdlog/": ("include/gossipod/spdlog.h", "tests/"),
     "nlohmann/": ("src/app/", "sim/", "tests/", "bench/"),
     "gtest/": ("tests/",),

@@ -1,4 +1,4 @@
-// Formatters for std::format, if the standard library provides it (GCC 13, Clang 17 or newer):
+// Formatters for std::format:
 //
 //   std::format("{} is {:>8}", member.endpoint, member.state)
 //
@@ -7,11 +7,8 @@
 
 #include <gossipod/to_string.h>
 
-#include <string_view>
-#include <version>
-
-#if defined(__cpp_lib_format)
 #include <format>
+#include <string_view>
 
 template <gossipod::Printable T>
 struct std::formatter<T, char> : std::formatter<std::string_view, char> {
@@ -20,4 +17,3 @@ struct std::formatter<T, char> : std::formatter<std::string_view, char> {
     return std::formatter<std::string_view, char>::format(to_string(value), context);
   }
 };
-#endif

@@ -49,7 +49,7 @@ set_target_properties(gossipod_app PROPERTIES
 target_compile_options(gossipod_app PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 foreach(archive IN LISTS archives)
   target_link_libraries(${archive} PRIVATE gossipod_options PUBLIC
-    gossipod_cluster CLI11::CLI11 fmt::fmt nlohmann_json::nlohmann_json Threads::Threads)
+    gossipod_cluster CLI11::CLI11 nlohmann_json::nlohmann_json Threads::Threads)
   # Asio 1.22 selects aligned_alloc only if a standard header precedes it. Translation units that
   # disagreed would free each other's memory with the wrong function.
   target_compile_options(${archive} PRIVATE "SHELL:-include cstddef")

@@ -1,10 +1,10 @@
 #include "app/agent/agent.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <csignal>
+#include <format>
 #include <utility>
 
 #include "app/agent/config/admission.h"
@@ -28,7 +28,7 @@ std::string event_title(const serf::Event& event) {
 std::string transport_text(const Config& config) {
   const std::string own = options::find("packet_transport")->show(config);
   const std::string others = options::find("accept_transports")->show(config);
-  return others.empty() ? own : fmt::format("{} (also accepts {})", own, others);
+  return others.empty() ? own : std::format("{} (also accepts {})", own, others);
 }
 
 }  // namespace
@@ -131,9 +131,9 @@ Result<std::string> Agent::start_rpc() {
 void Agent::print_banner(const std::string& rpc_address,
                          const ServiceDiscovery::Addresses& others) {
   const auto row = [&](std::string_view name, const auto& value) {
-    console_.detail(fmt::format("{:>27}: {}", name, value));
+    console_.detail(std::format("{:>27}: {}", name, value));
   };
-  const auto in_quotes = [](const std::string& text) { return fmt::format("'{}'", text); };
+  const auto in_quotes = [](const std::string& text) { return std::format("'{}'", text); };
   const Config& config = setup_.config;
   const Endpoint advertised = node_.node().local_endpoint();
   console_.say("Serf agent running!");
@@ -157,7 +157,7 @@ void Agent::print_banner(const std::string& rpc_address,
 void Agent::start_joining() {
   if (phase_ != Phase::running) return;
   if (settings_.start_join.empty()) return start_retry_join(std::nullopt);
-  console_.say(fmt::format("Joining cluster...(replay: {})", settings_.replay_on_join));
+  console_.say(std::format("Joining cluster...(replay: {})", settings_.replay_on_join));
   joiner_.join(settings_.start_join, [this](const Result<JoinReport>& report) {
     if (phase_ != Phase::running) return;
     if (!report) {
@@ -165,7 +165,7 @@ void Agent::start_joining() {
       return give_up_joining(report.error());
     }
     console_.detail(
-        fmt::format("Join completed. Synced with {} initial agents", report->contacted()));
+        std::format("Join completed. Synced with {} initial agents", report->contacted()));
     start_retry_join(*report);
   });
 }
@@ -256,7 +256,7 @@ Scripts::Hooks Agent::script_hooks() {
   hooks.respond = [this](const serf::Event& query, const std::string& response) {
     const auto done = [this, title = event_title(query)](const Result<void>& sent) {
       if (sent) return;
-      log_.warn(fmt::format("agent: Failed to respond to query '{}': {}", title,
+      log_.warn(std::format("agent: Failed to respond to query '{}': {}", title,
                             to_string(sent.error())));
     };
     SerfAsync::respond(node_, query.query, response, {}, on_io<void>(io_, done));

@@ -1,8 +1,7 @@
 #include "app/agent/agent_command.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <memory>
 #include <utility>
 
@@ -63,7 +62,7 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   Signals::block();  // the console's first line starts a thread
   for (const std::string& note : settings->notes) console.warn(note);
   if (!settings->interface.empty()) {
-    console.say(fmt::format("Using interface '{}' address '{}'", settings->interface,
+    console.say(std::format("Using interface '{}' address '{}'", settings->interface,
                             ip_to_string(setup->config.bind)));
   }
   console.say("Starting Serf agent...");

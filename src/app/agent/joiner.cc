@@ -1,14 +1,13 @@
 #include "app/agent/joiner.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "app/agent/view/same_host.h"
 #include "app/net/on_io.h"
 #include "app/seeds/seed_lists.h"
+#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
@@ -76,8 +75,8 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
   const auto on_read = [this, errors, done = std::move(done)](const Result<Strings>& read) {
     if (stopped_) return;
     if (read->empty()) {
-      const std::string why = errors->empty() ? "the seed lists: they contain no seeds"
-                                              : fmt::to_string(fmt::join(*errors, "; "));
+      const std::string why =
+          errors->empty() ? "the seed lists: they contain no seeds" : app::join(*errors, "; ");
       return log_and_call(done, Error{Errc::no_seed_answered, {}, why});
     }
     for (const std::string& error : *errors) log_.warn("agent: error reading seeds: " + error);
@@ -91,7 +90,7 @@ void Joiner::join(const std::vector<std::string>& seeds, SerfAsync::Done<JoinRep
 
 void Joiner::contact(std::vector<std::string> seeds, serf::Replay replay,
                      const SerfAsync::Done<JoinReport>& done) {
-  log_.info(fmt::format("agent: joining: [{}] replay: {}", fmt::join(seeds, " "),
+  log_.info(std::format("agent: joining: [{}] replay: {}", app::join(seeds, " "),
                         replay == serf::Replay::yes));
   for (std::string& seed : seeds) {
     if (!seed.ends_with(own_seed_suffix)) seed += own_seed_suffix;
@@ -114,7 +113,7 @@ void Joiner::contact_configured(const std::vector<std::string>& seeds,
 void Joiner::log_and_call(const SerfAsync::Done<JoinReport>& done,
                           const Result<JoinReport>& report) {
   if (report) {
-    log_.info(fmt::format("agent: joined: {} nodes", report->contacted()));
+    log_.info(std::format("agent: joined: {} nodes", report->contacted()));
   } else {
     log_.warn("agent: error joining: " + to_string(report.error()));
   }
@@ -147,7 +146,7 @@ void Joiner::schedule_attempt() {
 
 void Joiner::attempt() {
   if (stopped_) return;
-  log_.info(fmt::format("agent: Joining cluster...(replay: {})", settings_.replay_on_join));
+  log_.info(std::format("agent: Joining cluster...(replay: {})", settings_.replay_on_join));
   join(retries_.seeds, [this](const Result<JoinReport>& report) { on_attempt(report); });
 }
 
@@ -156,7 +155,7 @@ void Joiner::on_attempt(const Result<JoinReport>& report) {
   if (report) self_answered_ = true;
   if (report && (reached_peer(*report) || report->contacted() == report->seeds.size())) {
     log_.info(
-        fmt::format("agent: Join completed. Synced with {} initial agents", report->contacted()));
+        std::format("agent: Join completed. Synced with {} initial agents", report->contacted()));
     retries_.on_settled();
     if (reached_peer(*report)) return;
     // A host name or a list may gain other members later.
@@ -172,7 +171,7 @@ void Joiner::on_attempt(const Result<JoinReport>& report) {
     log_.error("agent: maximum retry join attempts made, exiting");
     return retries_.on_give_up(report.error());
   }
-  log_.warn(fmt::format("agent: Join failed: {}, retrying in {}",
+  log_.warn(std::format("agent: Join failed: {}, retrying in {}",
                         report ? seed_failures(*report) : to_string(report.error()),
                         to_text(settings_.retry_interval)));
   schedule_attempt();

@@ -1,11 +1,11 @@
 #include "app/agent/reload_settings.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <format>
 #include <new>
 
 #include "app/agent/catalog/service_discovery.h"
@@ -123,7 +123,7 @@ Result<Settings> reload_settings(const CommandLine& command_line, const Settings
     if (setting.is_alias()) continue;
     if (!setting.differs(running, *fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
       continue;
-    fresh->notes.push_back(fmt::format("Warning: the new '{}' needs a restart", setting.key));
+    fresh->notes.push_back(std::format("Warning: the new '{}' needs a restart", setting.key));
     needs_restart = true;
   }
   const auto checked = check_next_start(*fresh, running, setup, needs_restart);

@@ -1,9 +1,9 @@
 #include "app/agent/rotation_guard.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
+#include <format>
 #include <vector>
+
+#include "app/text/text.h"
 
 namespace gossipod::app::agent {
 
@@ -15,9 +15,9 @@ Result<void> check_rotation(serf::KeyAction action, const std::string& key,
   if (listing.keys.empty()) return {};  // without encryption, the change itself reports that
   if (!listing.failed.empty()) {
     return refusal(
-        fmt::format("these failed members could not return afterwards: {}. Start them and repeat "
+        std::format("these failed members could not return afterwards: {}. Start them and repeat "
                     "the rotation, remove them with force-leave",
-                    fmt::join(listing.failed, ", ")));
+                    join(listing.failed)));
   }
   if (listing.nodes == 1 && view.awaits_seed)
     return refusal("this agent has not joined its cluster and could not join afterwards. Wait");
@@ -25,9 +25,9 @@ Result<void> check_rotation(serf::KeyAction action, const std::string& key,
 
   if (!listing.left.empty()) {
     return refusal(
-        fmt::format("these members have left during the rotation, and would return with their old "
+        std::format("these members have left during the rotation, and would return with their old "
                     "keys: {}. Start them and repeat the rotation",
-                    fmt::join(listing.left, ", ")));
+                    join(listing.left)));
   }
 
   // A member keeps its primary key, but the others would drop it.
@@ -36,8 +36,8 @@ Result<void> check_rotation(serf::KeyAction action, const std::string& key,
     if (primary == key) users.push_back(name);
   }
   if (users.empty() || users.size() == listing.nodes) return {};
-  return refusal(fmt::format("it may still be the primary key of {}. Repeat keys -use first",
-                             fmt::join(users, ", ")));
+  return refusal(
+      std::format("it may still be the primary key of {}. Repeat keys -use first", join(users)));
 }
 
 }  // namespace gossipod::app::agent

@@ -1,7 +1,7 @@
 // Commands that send one request to the agent: event, force-leave, join, leave, tags.
-#include <fmt/format.h>
 
 #include <algorithm>
+#include <format>
 
 #include "app/client/invocation.h"
 
@@ -23,7 +23,7 @@ int run_event(Invocation& invocation) {
   if (arguments.size() == 2) request.payload.bytes = arguments[1];
   if (!invocation.call(request, "Error sending event")) return 1;
   print_line(
-      fmt::format("Event '{}' dispatched! Coalescing enabled: {}", request.name, request.coalesce));
+      std::format("Event '{}' dispatched! Coalescing enabled: {}", request.name, request.coalesce));
   return 0;
 }
 
@@ -42,7 +42,7 @@ int run_force_leave(Invocation& invocation) {
     return fail("Error force leaving", done.error());
   if (before && std::ranges::count(before->members, request.node, &rpc::MemberRecord::name) == 0) {
     print_warning(
-        fmt::format("the agent lists no member named '{}'; see gossipod members", request.node));
+        std::format("the agent lists no member named '{}'; see gossipod members", request.node));
   }
   return 0;
 }
@@ -58,7 +58,7 @@ int run_join(Invocation& invocation) {
   const auto response = invocation.call(request, "Error joining the cluster");
   if (!response) return 1;
   print_line(
-      fmt::format("Successfully joined cluster by contacting {} nodes.", response->contacted));
+      std::format("Successfully joined cluster by contacting {} nodes.", response->contacted));
   return 0;
 }
 

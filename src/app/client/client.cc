@@ -1,6 +1,5 @@
 #include "app/client/client.h"
 
-#include <fmt/format.h>
 #include <poll.h>
 #include <pwd.h>
 #include <sys/time.h>
@@ -9,6 +8,7 @@
 #include <array>
 #include <cerrno>
 #include <csignal>
+#include <format>
 
 #include "app/net/local_peers.h"
 #include "app/net/socket_address.h"
@@ -81,9 +81,9 @@ std::optional<Error> distrust_of(int connection) {
     return std::nullopt;
   return Error{
       Errc::connection_failed, "",
-      fmt::format("{0} belongs to {1}, not to root, you or the user gossipod; if you trust "
+      std::format("{0} belongs to {1}, not to root, you or the user gossipod; if you trust "
                   "it with secrets, pass -rpc-addr={0} or set SERF_RPC_ADDR",
-                  default_address, user ? fmt::format("user {}", *user) : "an unknown user")};
+                  default_address, user ? std::format("user {}", *user) : "an unknown user")};
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // explain and reach, which only gossipod agents support.
-#include <fmt/format.h>
 
 #include <algorithm>
+#include <format>
 
 #include "app/client/invocation.h"
 #include "app/client/json_report.h"
@@ -34,7 +34,7 @@ std::string reach_text(const Report& test) {
       for (const Report& us : row.at("us")) {
         cells.push_back(us.is_null() ? "."
                         : us == 0    ? "x"
-                                     : fmt::format("{:.2f}", us.get<double>() / 1000));
+                                     : std::format("{:.2f}", us.get<double>() / 1000));
       }
     }
     cells.resize(2 + members.size(),

@@ -1,8 +1,7 @@
 #include "app/client/invocation.h"
 
-#include <fmt/format.h>
-
 #include <cstdlib>
+#include <format>
 #include <utility>
 
 #include "base/text.h"
@@ -55,7 +54,7 @@ std::optional<int> Invocation::parse_own_flags() {
     if (flags_.knows(*word)) {
       // Without the value, which may be a secret.
       return usage_error(
-          fmt::format("Options must precede the arguments; move {}, or put -- before "
+          std::format("Options must precede the arguments; move {}, or put -- before "
                       "the arguments if it is one of them",
                       word->substr(0, word->find('='))));
     }

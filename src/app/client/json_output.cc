@@ -1,8 +1,8 @@
 #include "app/client/json_output.h"
 
-#include <fmt/format.h>
-
 #include <nlohmann/json.hpp>
+
+#include <format>
 
 #include "app/client/output.h"
 
@@ -19,9 +19,9 @@ std::string dump_as_go(const OrderedJson& value) {
   for (std::size_t at = 0; at < plain.size(); ++at) {
     const std::string_view rest = std::string_view{plain}.substr(at);
     if (rest[0] == '<' || rest[0] == '>' || rest[0] == '&' || rest[0] == '\x7f') {
-      text += fmt::format("\\u{:04x}", byte(at));
+      text += std::format("\\u{:04x}", byte(at));
     } else if (byte(at) == 0xc2 && byte(at + 1) < 0xa0) {
-      text += fmt::format("\\u{:04x}", byte(++at));
+      text += std::format("\\u{:04x}", byte(++at));
     } else if (rest.starts_with("\u2028") || rest.starts_with("\u2029")) {
       text += rest.starts_with("\u2028") ? "\\u2028" : "\\u2029";
       at += 2;

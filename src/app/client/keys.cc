@@ -1,7 +1,7 @@
 // `gossipod keys`.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <unistd.h>
+
+#include <format>
 
 #include "app/client/invocation.h"
 #include "app/text/text.h"
@@ -22,8 +22,8 @@ std::string key_table(const rpc::KeyResponse& response) {
   const auto primaries = response.primary_keys.value.value_or(rpc::KeyCounts{});
   std::vector<Row> rows;
   for (const auto& [key, count] : response.keys.value_or(rpc::KeyCounts{})) {
-    Row& row = rows.emplace_back(Row{key, fmt::format("[{}/{}]", count, response.nodes)});
-    if (primaries.contains(key)) row.push_back(fmt::format("primary on {}", primaries.at(key)));
+    Row& row = rows.emplace_back(Row{key, std::format("[{}/{}]", count, response.nodes)});
+    if (primaries.contains(key)) row.push_back(std::format("primary on {}", primaries.at(key)));
   }
   return columns(std::move(rows));
 }
@@ -36,14 +36,14 @@ void report_messages(const char* label, const rpc::KeyResponse& response) {
 
 template <class Request>
 int run_key_request(Client& client, const Request& request, const KeyTexts& texts) {
-  print_line(fmt::format("==> {}", texts.started));
+  print_line(std::format("==> {}", texts.started));
   rpc::KeyResponse response;
   const auto outcome = client.call(request, response);
   report_messages(outcome ? "warning:" : "failed:", response);
-  if (!outcome) return fail(fmt::format("\n{}", texts.failed), outcome.error());
-  print_line(fmt::format("==> {}", texts.done));
+  if (!outcome) return fail(std::format("\n{}", texts.failed), outcome.error());
+  print_line(std::format("==> {}", texts.done));
   if (std::same_as<Request, rpc::ListKeysRequest>) {
-    print_line(fmt::format("\n{}", key_table(response)));
+    print_line(std::format("\n{}", key_table(response)));
   }
   return 0;
 }
@@ -59,12 +59,12 @@ void warn_of_left_members(Client& client) {
   }
   if (names.empty()) return;
   if (names.size() > shown_max) {
-    names[shown_max] = fmt::format("and {} more", names.size() - shown_max);
+    names[shown_max] = std::format("and {} more", names.size() - shown_max);
     names.resize(shown_max + 1);
   }
-  fail(fmt::format(
+  fail(std::format(
       "Warning: configure the current key on these members that have left, before they return: {}",
-      fmt::join(names, ", ")));
+      join(names)));
 }
 
 }  // namespace

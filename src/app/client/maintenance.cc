@@ -1,7 +1,7 @@
 // maint: drains or restores a service or a host.
-#include <fmt/format.h>
 
 #include <ctime>
+#include <format>
 #include <string>
 #include <utility>
 #include <vector>
@@ -26,7 +26,7 @@ std::string maintenance_text(const Report& report) {
   const auto add_service = [&](const Report& service, const std::string& note) {
     std::string title = "service " + service.at("name").get<std::string>();
     if (const Report& port = service.at("port"); !port.is_null())
-      title += fmt::format(":{}", port.get<int>());
+      title += std::format(":{}", port.get<int>());
     if (const Report address = service.value("address", Report{}); !address.is_null())
       title += " at " + address.get<std::string>();
     add(title + note, service.at("maintenance"));
@@ -47,11 +47,11 @@ int warn_about_members(const Report& report) {
     const std::string name = escaped(member.at("node").get<std::string>());
     if (!member.value("restored", true))
       print_error(
-          fmt::format("member '{}' is still in maintenance; it may be stopping, not responding, or "
+          std::format("member '{}' is still in maintenance; it may be stopping, not responding, or "
                       "drained as a whole with its role",
                       name));
     if (member.at("drained") == true) continue;
-    print_error(fmt::format(
+    print_error(std::format(
         "member '{}' is not drained: {}", name,
         member.at("tied") == true
             ? "it has not responded; if it is running, other hosts may still list it"

@@ -1,5 +1,6 @@
 // `gossipod monitor`: streams an agent's log and events. Events use Go syntax, as in Serf.
-#include <fmt/format.h>
+
+#include <format>
 
 #include "app/client/invocation.h"
 #include "app/text/text.h"
@@ -28,7 +29,7 @@ std::string go_literal(std::string type, const Items& items, Show show) {
 std::string go_bytes(std::string type, const rpc::Blob& blob) {
   if (blob.bytes.empty()) return "<nil>";
   return go_literal(std::move(type), as_bytes(blob.bytes),
-                    [](std::uint8_t byte) { return fmt::format("{:#x}", byte); });
+                    [](std::uint8_t byte) { return std::format("{:#x}", byte); });
 }
 
 std::string go_member(const rpc::MemberRecord& member) {
@@ -36,7 +37,7 @@ std::string go_member(const rpc::MemberRecord& member) {
   const std::string tags = go_literal(map, member.tags, [](const auto& tag) {
     return go_string(tag.first) + ":" + go_string(tag.second);
   });
-  return fmt::format(R"({}{{"Addr":{}, "DelegateCur":{}, "DelegateMax":{}, "DelegateMin":{}, )"
+  return std::format(R"({}{{"Addr":{}, "DelegateCur":{}, "DelegateMax":{}, "DelegateMin":{}, )"
                      R"("Name":{}, "Port":{:#x}, "ProtocolCur":{}, "ProtocolMax":{}, )"
                      R"("ProtocolMin":{}, "Status":{}, "Tags":{}}})",
                      map, go_bytes("[]uint8", member.address), member.delegate_current,
@@ -48,7 +49,7 @@ std::string go_member(const rpc::MemberRecord& member) {
 std::string record_text(const rpc::EventRecord& record) {
   std::string text = "Event Info:";
   const auto add = [&](std::string_view name, const auto& value) {
-    text += fmt::format("\n\t{}: {}", name, value);
+    text += std::format("\n\t{}: {}", name, value);
   };
   add("Event", go_string(record.event));
   if (const auto& name = record.name.value) add("Name", go_string(*name));

@@ -1,9 +1,9 @@
 #include "app/client/output.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <format>
 
 #include "app/os/output.h"
 #include "app/text/text.h"
@@ -71,7 +71,7 @@ std::string columns(std::vector<Row> rows) {
 
 std::string address_text(const rpc::MemberRecord& member) {
   const auto endpoint = Endpoint::from_address(as_bytes(member.address.bytes), member.port);
-  return endpoint ? gossipod::to_string(*endpoint) : fmt::format(":{}", member.port);
+  return endpoint ? gossipod::to_string(*endpoint) : std::format(":{}", member.port);
 }
 
 }  // namespace gossipod::app::client

@@ -1,7 +1,7 @@
 // `gossipod query`.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <gossipod/serf/pattern.h>
+
+#include <format>
 
 #include "app/client/invocation.h"
 #include "app/client/json_output.h"
@@ -12,10 +12,10 @@ namespace gossipod::app::client {
 namespace {
 
 std::string reply_text(const rpc::QueryRecord& reply) {
-  if (reply.type == "ack") return fmt::format("Ack from '{}'", escaped(reply.from));
+  if (reply.type == "ack") return std::format("Ack from '{}'", escaped(reply.from));
   std::string_view payload = reply.payload.bytes;
   if (payload.ends_with('\n')) payload.remove_suffix(1);
-  return fmt::format("Response from '{}': {}", escaped(reply.from), payload);
+  return std::format("Response from '{}': {}", escaped(reply.from), payload);
 }
 
 // Members search a tag for the expression, and silently ignore a query with an invalid one.
@@ -24,7 +24,7 @@ Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
   if (!filters) return filters;
   for (auto& [tag, expression] : *filters) {
     auto pattern = serf::Pattern::compile(expression);  // "a)|(b" would escape the anchors
-    expression = fmt::format("^(?:{})$", expression);
+    expression = std::format("^(?:{})$", expression);
     if (pattern) pattern = serf::Pattern::compile(expression);
     if (!pattern)
       return Error{Errc::invalid_config, "", "Failed to compile regex: " + pattern.error().detail};
@@ -35,7 +35,7 @@ Result<serf::Tags> anchored_filters(std::span<const std::string> pairs) {
 // Removes the members that reply from `silent`, and stores the agent's note in `omissions`.
 int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
                  std::set<std::string>& silent, std::string& omissions) {
-  if (!json) print_line(fmt::format("Query '{}' dispatched", request.name));
+  if (!json) print_line(std::format("Query '{}' dispatched", request.name));
   std::vector<std::string> acks;
   std::map<std::string, std::string> responses;
   while (true) {
@@ -59,8 +59,8 @@ int show_replies(Client& client, const rpc::QueryRequest& request, bool json,
     print_line(query_json(acks, responses));
     return 0;
   }
-  if (request.acks) print_line(fmt::format("Total Acks: {}", acks.size()));
-  print_line(fmt::format("Total Responses: {}", responses.size()));
+  if (request.acks) print_line(std::format("Total Acks: {}", acks.size()));
+  print_line(std::format("Total Responses: {}", responses.size()));
   return 0;
 }
 
@@ -70,8 +70,7 @@ int report_silent(const Invocation& invocation, const rpc::QueryRequest& request
   if (const auto now = invocation.call(rpc::MembersRequest{}, "Error getting members"))
     remove_former_recipients(silent, request, now->members);
   if (silent.empty()) return 0;
-  return fail(fmt::format("No reply from {}; see gossipod members",
-                          escaped(fmt::to_string(fmt::join(silent, ", ")))));
+  return fail(std::format("No reply from {}; see gossipod members", escaped(join(silent))));
 }
 
 }  // namespace

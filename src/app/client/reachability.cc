@@ -1,7 +1,7 @@
 // `gossipod reachability`: compares the members that acknowledge a query with the live members.
-#include <fmt/format.h>
 
 #include <chrono>
+#include <format>
 #include <set>
 
 #include "app/client/invocation.h"
@@ -24,7 +24,7 @@ Troubleshooting tips:
 std::string difference_lines(const NameSet& these, const NameSet& those) {
   std::string lines;
   for (const std::string& name : these) {
-    if (!those.contains(name)) lines += fmt::format("\t{}\n", escaped(name));
+    if (!those.contains(name)) lines += std::format("\t{}\n", escaped(name));
   }
   return lines;
 }
@@ -61,15 +61,15 @@ int await_acks(Client& client, const NameSet& live, bool verbose) {
     if (reply.type == "done") break;
     if (reply.type != "ack") continue;
     last = elapsed();
-    if (verbose) print_line(fmt::format("\tAck from '{}'", escaped(reply.from)));
+    if (verbose) print_line(std::format("\tAck from '{}'", escaped(reply.from)));
     if (!acked.insert(reply.from).second) {
-      print_line(fmt::format("Duplicate response from '{}'", escaped(reply.from)));
+      print_line(std::format("Duplicate response from '{}'", escaped(reply.from)));
       duplicates = true;
     }
   }
   if (verbose) {
     print_line(
-        fmt::format("Query time: {:.2f} sec, time to last response: {:.2f} sec", elapsed(), last));
+        std::format("Query time: {:.2f} sec, time to last response: {:.2f} sec", elapsed(), last));
   }
   if (duplicates) print_line("Member names must be unique.");
   return report_differences(live, acked) || duplicates ? 1 : 0;
@@ -92,7 +92,7 @@ int run_reachability(Invocation& invocation) {
     if (member.status == "alive") live.insert(member.name);
   }
   print_line(
-      fmt::format("Total members: {}, live members: {}", known->members.size(), live.size()));
+      std::format("Total members: {}, live members: {}", known->members.size(), live.size()));
 
   const auto sent = client->call(rpc::QueryRequest{.acks = true, .name = "_serf_ping"});
   if (!sent) return fail("Error sending query", sent.error());

@@ -1,10 +1,10 @@
 // Read-only commands: members, info, rtt, version.
-#include <fmt/format.h>
 #include <gossipod/serf/coordinate.h>
 #include <gossipod/serf/pattern.h>
 #include <gossipod/version.h>
 
 #include <algorithm>
+#include <format>
 #include <utility>
 
 #include "app/client/invocation.h"
@@ -22,8 +22,8 @@ std::string members_text(const std::vector<rpc::MemberRecord>& members, bool det
     Row& row = rows.emplace_back(
         Row{member.name, address_text(member), member.status, tags_text(member.tags)});
     if (!detailed) continue;
-    row.push_back(fmt::format("Protocol Version: {}", member.delegate_current));
-    row.push_back(fmt::format("Available Protocol Range: [{}, {}]", member.delegate_min,
+    row.push_back(std::format("Protocol Version: {}", member.delegate_current));
+    row.push_back(std::format("Available Protocol Range: [{}, {}]", member.delegate_min,
                               member.delegate_max));
   }
   return columns(std::move(rows));
@@ -41,7 +41,7 @@ void warn_of_unknown_status(const std::string& expression) {
     if (pattern->found_in(status)) return;
   }
   print_warning(
-      fmt::format("-status '{}' matches none of alive, leaving, left and failed", expression));
+      std::format("-status '{}' matches none of alive, leaving, left and failed", expression));
 }
 
 std::string info_text(const rpc::StatsResponse& stats) {
@@ -49,7 +49,7 @@ std::string info_text(const rpc::StatsResponse& stats) {
   for (const auto& [group, values] : stats) {
     text += escaped(group) + ":\n";
     for (const auto& [key, value] : values) {
-      text += fmt::format("\t{} = {}\n", escaped(key), escaped(value));
+      text += std::format("\t{} = {}\n", escaped(key), escaped(value));
     }
   }
   return std::string{trimmed(text)};
@@ -66,7 +66,7 @@ std::optional<serf::Coordinate> fetch_coordinate(Client& client, const std::stri
   serf::Coordinate coordinate{
       .error = record.error, .adjustment = record.adjustment, .height = record.height};
   if (!response->known || !record.vec || record.vec->size() != coordinate.vec.size()) {
-    fail(fmt::format("Could not find a coordinate for node \"{}\"", escaped(node)));
+    fail(std::format("Could not find a coordinate for node \"{}\"", escaped(node)));
     return std::nullopt;
   }
   std::ranges::copy(*record.vec, coordinate.vec.begin());
@@ -140,7 +140,7 @@ int run_rtt(Invocation& invocation) {
   const auto second = fetch_coordinate(*client, nodes[1]);
   if (!second) return 1;
   const std::chrono::duration<double, std::milli> rtt = serf::distance(*first, *second);
-  print_line(fmt::format("Estimated {} <-> {} rtt: {:.3f} ms", escaped(nodes[0]), escaped(nodes[1]),
+  print_line(std::format("Estimated {} <-> {} rtt: {:.3f} ms", escaped(nodes[0]), escaped(nodes[1]),
                          rtt.count()));
   return 0;
 }

@@ -1,10 +1,10 @@
 // services: lists the service instances of the cluster.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include "app/client/invocation.h"
 #include "app/client/json_report.h"
 #include "app/services/service_tag.h"
+
+#include "app/text/text.h"
 
 namespace gossipod::app::client {
 namespace {
@@ -20,7 +20,7 @@ std::string instances_text(const Report& report) {
   for (const Report& each : report.at("services")) {
     rows.push_back({each.at("name"), each.at("node"), instance_address(each), each.at("health")});
     const auto tags = each.value("tags", std::vector<std::string>{});  // older agents send none
-    if (!tags.empty()) rows.back().push_back(fmt::format("{}", fmt::join(tags, ",")));
+    if (!tags.empty()) rows.back().push_back(join(tags, ","));
   }
   return rows.empty() ? "" : columns(std::move(rows));
 }

@@ -1,7 +1,7 @@
 // state: reads, changes and watches replicated state.
-#include <fmt/format.h>
 
 #include <algorithm>
+#include <format>
 #include <map>
 #include <utility>
 
@@ -35,7 +35,7 @@ int get_state_value(Client& client, const StateOptions& options) {
   if (const auto read = client.call(request, map); !read)
     return fail_state("Error reading state", read.error(), map);
   if (!map.set.empty()) return print_state_value(map, options.format);
-  fail(fmt::format("{} has no key {}", gossipod::quote(map.node),
+  fail(std::format("{} has no key {}", gossipod::quote(map.node),
                    gossipod::quote(options.selector)));
   return exit_no_key;
 }
@@ -86,7 +86,7 @@ int update_state(Client& client, StateOptions& options) {
     }
   }
   if (!fits_request(options.update)) {
-    return fail(fmt::format("{}: a map is limited to {} keys and {} bytes", failure,
+    return fail(std::format("{}: a map is limited to {} keys and {} bytes", failure,
                             limits::state_keys_max, limits::state_map_bytes_max));
   }
   const auto written = client.call(options.update);
@@ -118,7 +118,7 @@ int watch_state(Client& client, const StateOptions& options) {
   }
   if (record.error().code == Errc::cancelled) return 0;
   if (record.error().code != Errc::connection_failed) return fail(failure, record.error());
-  return fail(fmt::format("{}: the agent closed the connection", failure));
+  return fail(std::format("{}: the agent closed the connection", failure));
 }
 
 }  // namespace

@@ -1,10 +1,10 @@
 #include "app/client/state_options.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cerrno>
+#include <format>
 #include <system_error>
 #include <utility>
 
@@ -108,7 +108,7 @@ Result<std::string> read_state_value(const std::string& path) {
     return Error{Errc::system, "", std::generic_category().message(errno)};
   if (value.size() <= limits::state_value_bytes_max) return value;
   return Error{Errc::too_large, "",
-               fmt::format("a value is limited to {} bytes", limits::state_value_bytes_max)};
+               std::format("a value is limited to {} bytes", limits::state_value_bytes_max)};
 }
 
 }  // namespace

@@ -3,14 +3,13 @@
 #include <gossipod/endpoint.h>
 #include <gossipod/member.h>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <signal.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
 #include <filesystem>
+#include <format>
 #include <functional>
 #include <map>
 #include <optional>
@@ -87,7 +86,7 @@ class Demo {
       return 130;
     }
     if (!all) return 1;
-    output_.write(fmt::format("\nAll steps completed and were verified in {:.1f} s.\n", seconds()));
+    output_.write(std::format("\nAll steps completed and were verified in {:.1f} s.\n", seconds()));
     return output_.exit_code();
   }
 
@@ -96,20 +95,20 @@ class Demo {
     return std::chrono::duration<double>(std::chrono::steady_clock::now() - begun_).count();
   }
   void say(std::string_view text) {
-    output_.write(fmt::format("{:5.1f} s  {}\n", seconds(), text));
+    output_.write(std::format("{:5.1f} s  {}\n", seconds(), text));
   }
 
   // One step: what is done was said; now wait for what must follow.
   bool expect(std::string_view what, const std::function<bool()>& true_now) {
     if (cluster_.wait(true_now, stage_patience)) {
-      say(fmt::format("  {} {}", coloured_ ? "\033[32m\u2713\033[0m" : "\u2713", what));
+      say(std::format("  {} {}", coloured_ ? "\033[32m\u2713\033[0m" : "\u2713", what));
       return true;
     }
     if (cluster_.interrupted()) return false;
-    say(fmt::format("  \u2717 timed out after {} s waiting until {}", stage_patience.count(),
+    say(std::format("  \u2717 timed out after {} s waiting until {}", stage_patience.count(),
                     what));
     for (Node& node : cluster_.nodes()) {
-      output_.write(fmt::format("--- {}{}\n", node.name, node.process.exited() ? " (exited)" : ""));
+      output_.write(std::format("--- {}{}\n", node.name, node.process.exited() ? " (exited)" : ""));
       for (const auto& line : node.said) output_.write(line.dump() + "\n");
       output_.write(node.text + node.process.error_tail());
     }
@@ -129,14 +128,14 @@ class Demo {
   Node* add(std::string name, const std::vector<std::string>& argv) {
     auto node = cluster_.start(std::move(name), argv);
     if (node) return *node;
-    say(fmt::format("cannot start {}: {}", argv.front(), to_string(node.error())));
+    say(std::format("cannot start {}: {}", argv.front(), to_string(node.error())));
     return nullptr;
   }
 
   bool start() {
     say("five nodes start, each in its own process");
     for (int i = 1; i <= members_at_first; ++i) {
-      const std::string name = fmt::format("node-{}", i);
+      const std::string name = std::format("node-{}", i);
       std::vector<std::string> argv{self_, "node", "--json", "--name", name};
       // The timings of a data centre, faster. The profile `local` would tell each change so few
       // times that some of five members would now and then hear of it only when all is compared.
@@ -159,7 +158,7 @@ class Demo {
 
   bool join() {
     seed_ = (*ours_.front()->last("ready"))["addr"];
-    say(fmt::format("the others join node-1 at {}", seed_));
+    say(std::format("the others join node-1 at {}", seed_));
     for (Node* node : std::span{ours_}.subspan(1)) node->process.write_line("join " + seed_);
     return expect("every node lists all five members", [this] {
       return std::all_of(ours_.begin(), ours_.end(),
@@ -286,7 +285,7 @@ class Demo {
   // Runs a client's command, and waits until the agents have done something with it.
   bool ask(const Node& agent, std::vector<std::string> words, std::string_view what,
            const std::function<bool(const Node& client, const Node& agent)>& done) {
-    say(fmt::format("gossipod {}", fmt::join(words, " ")));
+    say(std::format("gossipod {}", join(words, " ")));
     words.insert(words.begin() + 1, {"-rpc-addr", address_of(agent, "RPC"), "-rpc-auth="});
     words.insert(words.begin(), self_);
     const Node* client = add("client", words);

@@ -1,11 +1,11 @@
 #include "app/net/reload_request.h"
 
-#include <fmt/format.h>
 #include <poll.h>
 
 #include <cerrno>
 #include <csignal>
 #include <filesystem>
+#include <format>
 #include <fstream>
 #include <string>
 #include <system_error>
@@ -18,7 +18,7 @@ namespace {
 
 // SIGHUP would end most other programs.
 bool may_be_agent(pid_t pid) {
-  std::ifstream arguments{fmt::format("/proc/{}/cmdline", pid)};
+  std::ifstream arguments{std::format("/proc/{}/cmdline", pid)};
   for (std::string word; std::getline(arguments, word, '\0');) {
     if (word == "agent") return true;
   }
@@ -27,7 +27,7 @@ bool may_be_agent(pid_t pid) {
 
 // True until the agent has read its configuration.
 bool would_die_of_hangup(pid_t pid) {
-  std::ifstream status{fmt::format("/proc/{}/status", pid)};
+  std::ifstream status{std::format("/proc/{}/status", pid)};
   bool has_masks = false;
   for (std::string word; status >> word;) {
     if (word != "SigBlk:" && word != "SigIgn:") continue;
@@ -48,7 +48,7 @@ Result<void> request_reload(pid_t agent) {
   if (!may_be_agent(agent)) return Error{Errc::system, "", "that process is not an agent"};
   if (would_die_of_hangup(agent)) return Error{Errc::busy, "", "the agent is still starting"};
   if (std::error_code unknown;
-      !std::filesystem::equivalent("/proc/self/ns/net", fmt::format("/proc/{}/ns/net", agent),
+      !std::filesystem::equivalent("/proc/self/ns/net", std::format("/proc/{}/ns/net", agent),
                                    unknown) &&
       !unknown && kill(agent, 0) == 0) {
     return Error{Errc::system, "",
@@ -76,7 +76,7 @@ void answer_reload(const signalfd_siginfo& signal, const Result<void>& result) {
   if (signal.ssi_code != SI_QUEUE) return;
   const std::string text =
       result ? "" : without_secrets(to_string(result.error())).substr(0, answer_bytes_max);
-  if (const auto socket = connect_local(fmt::format("@{:05x}", signal.ssi_int), SOCK_DGRAM))
+  if (const auto socket = connect_local(std::format("@{:05x}", signal.ssi_int), SOCK_DGRAM))
     ::send(socket.get(), text.data(), text.size(), MSG_DONTWAIT | MSG_NOSIGNAL);
 }
 

@@ -1,6 +1,5 @@
 #include "app/net/socket_address.h"
 
-#include <fmt/format.h>
 #include <netdb.h>
 #include <netinet/in.h>
 #include <sys/un.h>
@@ -9,6 +8,7 @@
 #include <cctype>
 #include <cerrno>
 #include <cstring>
+#include <format>
 #include <system_error>
 
 #include "app/net/addresses.h"
@@ -21,7 +21,7 @@ namespace {
 constexpr std::string_view unix_scheme = "unix:";
 
 Error bad_address(std::string_view text, std::string_view why) {
-  return {Errc::invalid_address, "", fmt::format("address {}: {}", text, why)};
+  return {Errc::invalid_address, "", std::format("address {}: {}", text, why)};
 }
 
 bool is_port(std::string_view text) { return parse_number<std::uint16_t>(text).has_value(); }
@@ -32,7 +32,7 @@ Result<std::vector<SocketAddress>> resolve_unix(std::string_view text) {
   // A zero byte would name an abstract socket, which has no file permissions.
   if (path.empty() || path.size() >= sizeof(raw.sun_path) || path.find('\0') != std::string::npos) {
     return bad_address(
-        text, fmt::format("a socket path must be 1 to {} bytes long", sizeof(raw.sun_path) - 1));
+        text, std::format("a socket path must be 1 to {} bytes long", sizeof(raw.sun_path) - 1));
   }
   raw.sun_family = AF_UNIX;
   path.copy(raw.sun_path, path.size());
@@ -53,7 +53,7 @@ Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text)
   if (text.starts_with('/')) return bad_address(text, "write a Unix socket as unix:PATH");
   if (is_port(text)) {
     return bad_address(
-        text, fmt::format("a port needs a host; write HOST:PORT, such as 127.0.0.1:{}", text));
+        text, std::format("a port needs a host; write HOST:PORT, such as 127.0.0.1:{}", text));
   }
   const std::size_t colon = text.rfind(':');
   if (colon == std::string::npos || text.ends_with(']')) {
@@ -72,7 +72,7 @@ Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text)
   addrinfo* found = nullptr;
   const int code = getaddrinfo(host.empty() ? nullptr : host.c_str(), port.c_str(), &hints, &found);
   if (code != 0) {
-    return Error{Errc::unresolved, "", fmt::format("lookup {}: {}", host, gai_strerror(code))};
+    return Error{Errc::unresolved, "", std::format("lookup {}: {}", host, gai_strerror(code))};
   }
   std::vector<SocketAddress> addresses;
   for (const addrinfo* each = found; each != nullptr; each = each->ai_next) {
@@ -104,7 +104,7 @@ Error SocketAddress::failure(std::string_view operation, std::string_view call, 
   std::string why = std::generic_category().message(code);
   why[0] = static_cast<char>(std::tolower(static_cast<unsigned char>(why[0])));
   return {code == EADDRINUSE ? Errc::address_in_use : Errc::system, "",
-          fmt::format("{} {} {}: {}: {}", operation, is_unix() ? "unix" : "tcp",
+          std::format("{} {} {}: {}: {}", operation, is_unix() ? "unix" : "tcp",
                       is_unix() ? path() : text(), call, why)};
 }
 

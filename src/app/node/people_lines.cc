@@ -1,11 +1,12 @@
 #include "app/node/people_lines.h"
 
-#include <fmt/format.h>
 #include <gossipod/metrics.h>
 
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <format>
+#include <utility>
 
 #include "app/text/text.h"
 #include "base/key_text.h"
@@ -13,21 +14,19 @@
 namespace gossipod::app {
 namespace {
 
-constexpr fmt::terminal_color good = fmt::terminal_color::green;
-constexpr fmt::terminal_color bad = fmt::terminal_color::red;
-constexpr fmt::terminal_color doubtful = fmt::terminal_color::yellow;
-constexpr fmt::terminal_color calm = fmt::terminal_color::cyan;
+using enum Colour;
 
 // Of columns; what is longer shifts the rest of its line.
 constexpr std::size_t name_width = 16;
 constexpr std::size_t address_width = 21;  // 255.255.255.255:65535
 constexpr std::size_t words_width = 17;    // BROADCAST SUSPECT
 
-std::string painted(std::string_view text, fmt::terminal_color colour, bool coloured) {
-  return coloured ? fmt::format(fmt::fg(colour), "{}", text) : std::string{text};
+std::string painted(std::string_view text, Colour colour, bool coloured) {
+  return coloured ? std::format("\x1b[{}m{}\x1b[0m", std::to_underlying(colour), text)
+                  : std::string{text};
 }
 
-fmt::terminal_color colour_of(MemberState state) {
+Colour colour_of(MemberState state) {
   switch (state) {
     case MemberState::alive:
       return good;
@@ -41,7 +40,7 @@ fmt::terminal_color colour_of(MemberState state) {
   return calm;
 }
 
-fmt::terminal_color colour_of(Event::Kind kind) {
+Colour colour_of(Event::Kind kind) {
   switch (kind) {
     case Event::Kind::join:
     case Event::Kind::alive:
@@ -70,21 +69,21 @@ std::string padded(std::string_view text, std::size_t width, bool to_the_right =
 }
 
 std::string shown_metadata(const std::string& metadata) {
-  return metadata.empty() ? "" : fmt::format("  \"{}\"", escaped(metadata));
+  return metadata.empty() ? "" : std::format("  \"{}\"", escaped(metadata));
 }
 
 std::string shown_message(const Event& event) {
   const std::string from = to_string(event.from);
   if (event.data.size() > shown_message_bytes) {
-    return fmt::format("from {}: {} bytes, fnv1a {}", from, event.data.size(), digest(event.data));
+    return std::format("from {}: {} bytes, fnv1a {}", from, event.data.size(), digest(event.data));
   }
-  return fmt::format("from {}: {}", from, escaped(event.data));
+  return std::format("from {}: {}", from, escaped(event.data));
 }
 
 std::string shown_entry(const StateEntry& entry) {
   if (entry.value.size() <= shown_message_bytes)
-    return fmt::format("{} = \"{}\"", escaped(entry.key), escaped(entry.value));
-  return fmt::format("{} = {} bytes, fnv1a {}", escaped(entry.key), entry.value.size(),
+    return std::format("{} = \"{}\"", escaped(entry.key), escaped(entry.value));
+  return std::format("{} = {} bytes, fnv1a {}", escaped(entry.key), entry.value.size(),
                      digest(entry.value));
 }
 
@@ -108,7 +107,7 @@ std::string members_table(std::span<const Member> members, bool coloured) {
   std::vector<Row> rows{{"NAME", "ADDRESS", "STATE", "INCARNATION", "METADATA"}};
   for (const Member& member : members) {
     rows.push_back({escaped(member.name), to_string(member.endpoint), to_string(member.state),
-                    fmt::format("{}", member.incarnation.value()), escaped(member.metadata)});
+                    std::format("{}", member.incarnation.value()), escaped(member.metadata)});
   }
   std::array<std::size_t, 5> widths{};
   for (const Row& row : rows) {
@@ -121,7 +120,7 @@ std::string members_table(std::span<const Member> members, bool coloured) {
     std::string state = padded(row[2], widths[2]);
     if (r > 0) state = painted(state, colour_of(members[r - 1].state), coloured);
     std::string text =
-        fmt::format("{}  {}  {}  {}  {}", padded(row[0], widths[0]), padded(row[1], widths[1]),
+        std::format("{}  {}  {}  {}  {}", padded(row[0], widths[0]), padded(row[1], widths[1]),
                     state, padded(row[3], widths[3], true), row[4]);
     text.erase(text.find_last_not_of(' ') + 1);
     table += text + "\n";
@@ -129,32 +128,31 @@ std::string members_table(std::span<const Member> members, bool coloured) {
   return table;
 }
 
-std::string PeopleLines::news(std::string_view kind, fmt::terminal_color colour,
-                              std::string_view rest) const {
+std::string PeopleLines::news(std::string_view kind, Colour colour, std::string_view rest) const {
   const auto now = std::chrono::system_clock::now();
   const auto second = std::chrono::floor<std::chrono::seconds>(now);
   const auto fraction = std::chrono::duration_cast<std::chrono::milliseconds>(now - second);
-  return fmt::format(
+  return std::format(
       "{}.{:03}  {}  {}\n", local_time("%H:%M:%S", std::chrono::system_clock::to_time_t(second)),
-      fraction.count(), painted(fmt::format("{:<8}", kind), colour, coloured_), rest);
+      fraction.count(), painted(std::format("{:<8}", kind), colour, coloured_), rest);
 }
 
 std::string PeopleLines::problem(std::string_view what, const Error& error) const {
-  return news("error", bad, fmt::format("{}: {}", what, escaped(to_string(error))));
+  return news("error", bad, std::format("{}: {}", what, escaped(to_string(error))));
 }
 
 std::string PeopleLines::ready(const Member& self) const {
-  return news("ready", good, fmt::format("{}  {}", escaped(self.name), to_string(self.endpoint)));
+  return news("ready", good, std::format("{}  {}", escaped(self.name), to_string(self.endpoint)));
 }
 
 std::string PeopleLines::gathered(std::size_t members) const {
-  return news("gathered", good, fmt::format("ready at {} members", members));
+  return news("gathered", good, std::format("ready at {} members", members));
 }
 
 std::string PeopleLines::event(const Event& event) const {
-  const std::string who = fmt::format("{}  {}", padded(escaped(event.member.name), name_width),
+  const std::string who = std::format("{}  {}", padded(escaped(event.member.name), name_width),
                                       padded(to_string(event.member.endpoint), address_width));
-  const std::string by = event.by.empty() ? "" : fmt::format("  reported by {}", escaped(event.by));
+  const std::string by = event.by.empty() ? "" : std::format("  reported by {}", escaped(event.by));
   std::string rest;
   switch (event.kind) {
     case Event::Kind::message:
@@ -166,10 +164,10 @@ std::string PeopleLines::event(const Event& event) const {
       return rest;
     case Event::Kind::refuted:
       rest =
-          fmt::format("this node is alive, incarnation {}{}", event.member.incarnation.value(), by);
+          std::format("this node is alive, incarnation {}{}", event.member.incarnation.value(), by);
       break;
     case Event::Kind::conflict:
-      rest = fmt::format("{}  also claimed by {}", who, to_string(event.other));
+      rest = std::format("{}  also claimed by {}", who, to_string(event.other));
       break;
     case Event::Kind::isolated:
       rest = "no other member responds: this node is partitioned, or all others have failed";
@@ -179,8 +177,8 @@ std::string PeopleLines::event(const Event& event) const {
       break;
     case Event::Kind::missed:
       rest = event.from == Endpoint{}
-                 ? fmt::format("{} messages: the event queue was full", event.missed)
-                 : fmt::format("{} messages from {}", event.missed, to_string(event.from));
+                 ? std::format("{} messages: the event queue was full", event.missed)
+                 : std::format("{} messages from {}", event.missed, to_string(event.from));
       break;
     default:
       rest = who + shown_metadata(event.member.metadata) + by;
@@ -194,7 +192,7 @@ std::string PeopleLines::joined(const Result<JoinReport>& report) const {
   if (!report) return problem("join", report.error());
   std::string text =
       news("joined", good,
-           fmt::format("{} of {} seeds responded", report->contacted(), report->seeds.size()));
+           std::format("{} of {} seeds responded", report->contacted(), report->seeds.size()));
   for (const JoinReport::Seed& seed : report->seeds) {
     if (seed.error) text += problem(escaped(seed.address), *seed.error);
   }
@@ -212,7 +210,7 @@ std::string PeopleLines::sent(const Result<void>& result) const {
 std::string PeopleLines::pinged(std::string_view node, const Result<Duration>& round_trip) const {
   if (!round_trip) return problem("ping", round_trip.error());
   const std::chrono::duration<double, std::milli> ms = *round_trip;
-  return news("pinged", good, fmt::format("{}  {:.3f} ms", escaped(node), ms.count()));
+  return news("pinged", good, std::format("{}  {:.3f} ms", escaped(node), ms.count()));
 }
 
 std::string PeopleLines::left(const Result<void>& result) const {
@@ -221,7 +219,7 @@ std::string PeopleLines::left(const Result<void>& result) const {
 }
 
 std::string PeopleLines::stats(const Stats& stats) const {
-  std::string text = fmt::format(
+  std::string text = std::format(
       "health score {} (0 is healthy), {} queued broadcasts, {} TCP connections, I/O backend {}\n"
       "members: {} alive, {} suspect, {} dead, {} left\n",
       stats.health_score, stats.queue_length, stats.streams_open, stats.body, stats.members_alive,
@@ -229,7 +227,7 @@ std::string PeopleLines::stats(const Stats& stats) const {
   if (stats.isolated != 0) text += "isolated: no other member responds\n";
   for_each_metric(stats, [&](const Metric& metric) {
     if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
-    text += fmt::format("{:<26} {:>12}\n", metric.name, metric.value);
+    text += std::format("{:<26} {:>12}\n", metric.name, metric.value);
   });
   return text;
 }
@@ -238,7 +236,7 @@ std::string PeopleLines::keys(std::span<const std::vector<std::uint8_t>> keys) c
   if (keys.empty()) return "no keys: encryption is disabled\n";
   std::string text;
   for (const auto& key : keys) {
-    text += fmt::format("{}{}\n", to_base64(key), text.empty() ? "  (primary)" : "");
+    text += std::format("{}{}\n", to_base64(key), text.empty() ? "  (primary)" : "");
   }
   return text;
 }
@@ -248,7 +246,7 @@ std::string PeopleLines::removed(std::string_view node, const Result<void>& resu
 }
 
 std::string PeopleLines::state(std::string_view node, const State& state) const {
-  std::string text = fmt::format("{}: version {}, {} keys, {} bytes\n", escaped(node),
+  std::string text = std::format("{}: version {}, {} keys, {} bytes\n", escaped(node),
                                  state.stamp().version, state.size(), state.bytes());
   for (const StateEntry entry : state) text += shown_entry(entry) + "\n";
   return text;
@@ -264,7 +262,7 @@ std::string PeopleLines::trace(const Fact& fact) const {
       (name == "message" ? message : name == "peer" ? peer : about) = *text;
     } else if (const auto* number = std::get_if<std::uint64_t>(&value)) {
       if (name != "piggyback") {
-        rest += fmt::format("  {} {}", name, *number);
+        rest += std::format("  {} {}", name, *number);
       } else if (*number != 0) {
         rest += "  piggyback";
       }
@@ -273,11 +271,11 @@ std::string PeopleLines::trace(const Fact& fact) const {
   if (!about.empty()) rest = "  " + padded(escaped(about), name_width) + rest;
   return news(
       fact.id == Fact::Id::message_sent ? "sent to" : "got from", calm,
-      fmt::format("{}  {}{}", padded(peer, address_width), padded(message, words_width), rest));
+      std::format("{}  {}{}", padded(peer, address_width), padded(message, words_width), rest));
 }
 
 std::string PeopleLines::failed(std::string_view command, std::string_view why) const {
-  return news("error", bad, fmt::format("{}: {}", escaped(command), escaped(why)));
+  return news("error", bad, std::format("{}: {}", escaped(command), escaped(why)));
 }
 
 }  // namespace gossipod::app

@@ -2,11 +2,11 @@
 // columns; coloured on a terminal.
 #pragma once
 
-#include <fmt/color.h>
-
 #include "app/node/presenter.h"
 
 namespace gossipod::app {
+
+enum class Colour { bad = 31, good = 32, doubtful = 33, calm = 36 };  // ANSI codes
 
 // A table of members, one a row; used by the demo too.
 [[nodiscard]] std::string members_table(std::span<const Member> members, bool coloured);
@@ -32,8 +32,7 @@ class PeopleLines final : public Presenter {
   [[nodiscard]] std::string failed(std::string_view command, std::string_view why) const override;
 
  private:
-  [[nodiscard]] std::string news(std::string_view kind, fmt::terminal_color colour,
-                                 std::string_view rest) const;
+  [[nodiscard]] std::string news(std::string_view kind, Colour colour, std::string_view rest) const;
   [[nodiscard]] std::string problem(std::string_view what, const Error& error) const;
   bool coloured_;
 };

@@ -1,6 +1,6 @@
 #include "app/node/trace_observer.h"
 
-#include <fmt/format.h>
+#include <format>
 
 namespace gossipod::app {
 
@@ -13,7 +13,7 @@ TraceObserver::TraceObserver(Fact::Level log, const Presenter& presenter, Output
              {waiting_bytes_max, std::nullopt, [&presenter](std::size_t count) {
                 return presenter.failed(
                     "trace",
-                    fmt::format("{} messages are not shown: the reader is too slow", count));
+                    std::format("{} messages are not shown: the reader is too slow", count));
               }}} {}
 
 void TraceObserver::on_fact(const Fact& fact) noexcept {

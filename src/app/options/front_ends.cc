@@ -1,10 +1,8 @@
 #include "app/options/front_ends.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
+#include <format>
 #include <span>
 
 #include "app/text/text.h"
@@ -68,7 +66,7 @@ std::string dashed(std::string_view key) {
 std::string value_name(const options::Option& option) {
   if (option.kind == options::Kind::flag) return "{on,off}";
   if (option.choices.empty()) return upper_case(name_of(option.kind));
-  return fmt::format("{{{}}}", fmt::join(option.choices, ","));
+  return std::format("{{{}}}", join(option.choices, ","));
 }
 
 }  // namespace gossipod::app

@@ -1,8 +1,7 @@
 #include "app/options/help_page.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "base/text.h"
 
@@ -29,7 +28,7 @@ std::string wrapped_row(const HelpRow& row) {
 
 std::string help_page(std::string_view usage, std::string_view summary,
                       std::span<const HelpRow> rows) {
-  std::string page = fmt::format("Usage: {}\n\n{}\n", usage, summary);
+  std::string page = std::format("Usage: {}\n\n{}\n", usage, summary);
   for (const HelpRow& first : rows) {
     if (&*std::ranges::find(rows, first.group, &HelpRow::group) != &first) continue;
     page += "\n" + first.group + ":\n";
@@ -39,7 +38,7 @@ std::string help_page(std::string_view usage, std::string_view summary,
 }
 
 std::string with_default(std::string_view help, std::string_view value) {
-  return value.empty() ? std::string{help} : fmt::format("{} (default: {})", help, value);
+  return value.empty() ? std::string{help} : std::format("{} (default: {})", help, value);
 }
 
 }  // namespace gossipod::app

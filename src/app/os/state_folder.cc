@@ -1,11 +1,11 @@
 #include "app/os/state_folder.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
+#include <format>
 
 #include "app/services/service_tag.h"
 #include "app/text/text.h"
@@ -21,16 +21,16 @@ std::string state_folder() {
   if (std::string_view folders = variable("STATE_DIRECTORY"); !folders.empty())
     return std::string{take_until(folders, ':')};
   if (const auto base = variable("XDG_STATE_HOME"); !base.empty())
-    return fmt::format("{}/gossipod", base);
+    return std::format("{}/gossipod", base);
   const std::string_view home = variable("HOME");
-  return home.empty() ? "" : fmt::format("{}/.local/state/gossipod", home);
+  return home.empty() ? "" : std::format("{}/.local/state/gossipod", home);
 }
 
 std::string state_folder_file(std::string_view kind, const std::string& name, std::uint16_t port,
                               std::string_view extension) {
   const std::string folder = state_folder();
   if (folder.empty()) return {};
-  return fmt::format("{}/{}-{}-{}{}", folder, kind, is_service_name(name) ? name : digest(name),
+  return std::format("{}/{}-{}-{}{}", folder, kind, is_service_name(name) ? name : digest(name),
                      port, extension);
 }
 

@@ -1,13 +1,13 @@
 #include "app/run/quiet_lines.h"
 
-#include <fmt/format.h>
+#include <format>
 
 #include "app/text/text.h"
 
 namespace gossipod::app {
 
 std::string QuietLines::gathered(std::size_t members) const {
-  return fmt::format("gossipod: the cluster has {} members\n", members);
+  return std::format("gossipod: the cluster has {} members\n", members);
 }
 
 std::string QuietLines::joined(const Result<JoinReport>& report) const {
@@ -19,7 +19,7 @@ std::string QuietLines::left(const Result<void>& result) const {
 }
 
 std::string QuietLines::failed(std::string_view command, std::string_view why) const {
-  return fmt::format("gossipod: {}: {}\n", escaped(command), escaped(why));
+  return std::format("gossipod: {}: {}\n", escaped(command), escaped(why));
 }
 
 }  // namespace gossipod::app

@@ -1,7 +1,6 @@
 #include "app/seeds/seed_lists.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <gossipod/endpoint.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -9,6 +8,7 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstring>
+#include <format>
 #include <utility>
 
 #include "app/text/text.h"
@@ -32,7 +32,7 @@ Error system_error() { return error(std::strerror(errno)); }
 Error too_long() { return error("larger than " + std::to_string(list_bytes_max / 1024) + " KiB"); }
 
 std::string version_of(const struct stat& found) {
-  return fmt::format("{} {} {} {} {}", found.st_dev, found.st_ino, found.st_size,
+  return std::format("{} {} {} {} {}", found.st_dev, found.st_ino, found.st_size,
                      found.st_mtim.tv_sec, found.st_mtim.tv_nsec);
 }
 

@@ -1,11 +1,10 @@
 #include "app/text/text.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <gossipod/bytes.h>
 
 #include <algorithm>
 #include <array>
+#include <format>
 
 #include "base/utf8.h"
 
@@ -20,7 +19,7 @@ std::string from_utf16(std::string_view bytes, bool big_endian) {
     if (high == 0 && low < 0x80) {
       text += static_cast<char>(low);
     } else {
-      text += fmt::format("\\u{:02x}{:02x}", high, low);
+      text += std::format("\\u{:02x}{:02x}", high, low);
     }
   }
   return text;
@@ -47,7 +46,7 @@ std::string escaped(std::string_view bytes) {
     const std::size_t length = c.length == 0 ? 1 : c.length;
     if (c.length == 0 || control) {
       for (std::size_t i = 0; i < length; ++i) {
-        text += fmt::format("\\x{:02x}", static_cast<std::uint8_t>(bytes[at + i]));
+        text += std::format("\\x{:02x}", static_cast<std::uint8_t>(bytes[at + i]));
       }
     } else {
       text += bytes.substr(at, length);
@@ -73,7 +72,9 @@ std::string plain_text(std::string_view bytes) {
 }
 
 std::string to_hex(std::string_view bytes) {
-  return fmt::format("{:02x}", fmt::join(as_bytes(bytes), ""));
+  std::string hex;
+  for (const std::uint8_t byte : as_bytes(bytes)) hex += std::format("{:02x}", byte);
+  return hex;
 }
 
 std::optional<std::string> percent_decoded(std::string_view text) {
@@ -94,7 +95,7 @@ std::optional<std::string> percent_decoded(std::string_view text) {
 std::string digest(std::string_view bytes) {
   std::uint64_t hash = 0xcbf29ce484222325U;
   for (const std::uint8_t byte : as_bytes(bytes)) hash = (hash ^ byte) * 0x100000001b3U;
-  return fmt::format("{:016x}", hash);
+  return std::format("{:016x}", hash);
 }
 
 bool is_same_token(std::string_view given, std::string_view expected) {

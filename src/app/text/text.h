@@ -6,6 +6,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 
 #include "base/text.h"
 
@@ -22,6 +23,15 @@ namespace gossipod::app {
 // Removes a byte-order mark and converts line endings to \n. In UTF-16 input, characters outside
 // ASCII become JSON escapes.
 [[nodiscard]] std::string plain_text(std::string_view bytes);
+
+// The strings in `parts`, with `separator` between them.
+[[nodiscard]] std::string join(const auto& parts, std::string_view separator = ", ") {
+  std::string text;
+  for (std::string_view before; const auto& part : parts) {
+    text.append(std::exchange(before, separator)).append(part);
+  }
+  return text;
+}
 
 [[nodiscard]] std::string to_hex(std::string_view bytes);
 // Returns nullopt if a % is not followed by two hex digits.

@@ -1,10 +1,9 @@
 #include "app/agent/api/body.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 
+#include "app/text/text.h"
 #include "base/key_text.h"
 
 namespace gossipod::app::agent::api {
@@ -20,7 +19,7 @@ Body::Body(std::string_view bytes) {
 
 void Body::must_be(std::string_view name, std::string_view what) {
   if (error_) return;
-  error_ = http::problem(422, "bad_value", fmt::format("{} must be {}", name, what), name);
+  error_ = http::problem(422, "bad_value", std::format("{} must be {}", name, what), name);
 }
 
 // The items of a list or object must be strings.
@@ -51,7 +50,7 @@ std::string Body::bytes(std::string_view name, std::string_view base64_name) {
   if (!encoded) return plain.value_or("");
   const auto decoded = from_base64(*encoded);
   if (decoded && !plain) return std::string{as_text(*decoded)};
-  must_be(base64_name, fmt::format("valid base64 and cannot be combined with {}", name));
+  must_be(base64_name, std::format("valid base64 and cannot be combined with {}", name));
   return {};
 }
 
@@ -87,7 +86,7 @@ std::optional<http::Response> Body::fault() const {
     if (std::ranges::count(known_, std::string_view{item.key}) > 0) continue;
     return http::problem(422, "bad_value",
                          known_.empty() ? "this request takes no fields"
-                                        : fmt::format("valid fields: {}", fmt::join(known_, ", ")),
+                                        : std::format("valid fields: {}", join(known_)),
                          item.key);
   }
   return error_;

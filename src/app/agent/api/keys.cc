@@ -1,6 +1,6 @@
 // The /v1/keys routes. Keys are identified by an id; HTTP responses never contain a key.
-#include <fmt/format.h>
 
+#include <format>
 #include <set>
 
 #include "app/agent/api/body.h"
@@ -53,7 +53,7 @@ http::Response key_problem(const KeyReport& report) {
   if (report.error->code == Errc::key_absent)
     return http::problem(409, "key_missing_on_members", detail);
   if (const auto first = report.messages.begin(); first != report.messages.end())
-    detail += fmt::format("; {}: {}", first->first, first->second);
+    detail += std::format("; {}: {}", first->first, first->second);
   return problem_of({report.error->code, "", detail});
 }
 

@@ -1,5 +1,4 @@
 // /metrics and the health checks.
-#include <fmt/format.h>
 #include <gossipod/prometheus.h>
 #include <sys/resource.h>
 #include <unistd.h>
@@ -7,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <ctime>
+#include <format>
 #include <fstream>
 
 #include "app/agent/api/call.h"
@@ -99,7 +99,7 @@ struct Check {
 Check loop_check(const Call& call) {
   const auto stall = std::chrono::steady_clock::now() - call.resources.last_loop_response;
   return {"loop", stall <= std::chrono::seconds{10},
-          fmt::format("loop stalled for {} s", stall / std::chrono::seconds{1})};
+          std::format("loop stalled for {} s", stall / std::chrono::seconds{1})};
 }
 
 void answer_checks(const Call& call, std::string_view failure,
@@ -107,11 +107,11 @@ void answer_checks(const Call& call, std::string_view failure,
   std::string text;
   if (std::ranges::any_of(call.query, [](auto& each) { return each.first == "verbose"; })) {
     for (const Check& check : checks)
-      text += check.passed ? fmt::format("[+]{} ok\n", check.name) : "[-]" + check.reason + "\n";
+      text += check.passed ? std::format("[+]{} ok\n", check.name) : "[-]" + check.reason + "\n";
   }
   const auto* const failed = std::ranges::find(checks, false, &Check::passed);
   const bool passed = failed == checks.end();
-  text += passed ? "ok\n" : fmt::format("{}: {}\n", failure, failed->reason);
+  text += passed ? "ok\n" : std::format("{}: {}\n", failure, failed->reason);
   call.reply({passed ? 200 : 503, "text/plain; charset=utf-8", std::move(text)});
 }
 
@@ -153,7 +153,7 @@ void get_ready(const Call& call) {
                  {"blind", !view.isolated, "blind"},
                  {"joined", view.joined, "joining"},
                  {"members", std::cmp_greater_equal(live, wanted),
-                  fmt::format("members {} of {}", live, wanted)}});
+                  std::format("members {} of {}", live, wanted)}});
 }
 
 }  // namespace gossipod::app::agent::api

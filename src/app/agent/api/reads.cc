@@ -1,11 +1,10 @@
 // Read-only routes: this agent, members, events and Prometheus targets.
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <gossipod/metrics.h>
 #include <gossipod/version.h>
 
 #include <algorithm>
 #include <array>
+#include <format>
 
 #include "app/agent/api/call.h"
 #include "app/agent/catalog/limits.h"
@@ -54,14 +53,14 @@ struct Parameters {
       service_tags.push_back(value);
     } else if (name == "limit") {
       if (number < 1U || number > client_limits::members_per_page)
-        return fmt::format("from 1 to {}", client_limits::members_per_page);
+        return std::format("from 1 to {}", client_limits::members_per_page);
       limit = static_cast<std::size_t>(*number);
     } else if (name == "port") {
       port = parse_port(value);
       if (!port) return "from 1 to 65535";
     } else if (name == "kind") {
       if (std::ranges::count(event_kinds, std::string_view{value}) == 0)
-        return fmt::format("one of {}", fmt::join(event_kinds, ", "));
+        return std::format("one of {}", join(event_kinds));
       if (std::ranges::count(events.kinds, value) == 0) events.kinds.push_back(value);
     } else if (name == "last") {
       if (!number) return "a non-negative integer";
@@ -93,7 +92,7 @@ bool read_query(const Call& call, const TakeParameter& take) {
     const auto& [name, value] = parameter;
     const std::string expected = value.empty() ? "" : take(name, value);
     if (expected.empty()) return true;
-    call.reply(http::problem(400, "bad_query", fmt::format("{} must be {}", name, expected), name));
+    call.reply(http::problem(400, "bad_query", std::format("{} must be {}", name, expected), name));
     return false;
   });
 }
@@ -170,7 +169,7 @@ void get_members(const Call& call) {
   rest["event"] = call.resources.events.last_id();
   rest["blind"] = call.context.directory.isolated();
   call.reply({200, "application/json",
-              fmt::format(R"({{"members":[{}],{})", list, json_line(rest).substr(1))});
+              std::format(R"({{"members":[{}],{})", list, json_line(rest).substr(1))});
 }
 
 void get_member(const Call& call) {
@@ -188,7 +187,7 @@ void get_events(const Call& call) {
   const auto stream = call.resources.events.follow(std::move(parameters->events));
   call.reply(stream ? http::stream_response(stream, opening)
                     : http::problem(503, "too_many_streams",
-                                    fmt::format("the limit of {} event streams has been reached",
+                                    std::format("the limit of {} event streams has been reached",
                                                 client_limits::event_streams)));
 }
 

@@ -1,11 +1,11 @@
 #include "app/agent/api/router.h"
 
-#include <fmt/format.h>
 #include <gossipod/async.h>
 #include <sys/stat.h>
 
 #include <algorithm>
 #include <array>
+#include <format>
 #include <set>
 
 #include "app/agent/catalog/limits.h"
@@ -86,7 +86,7 @@ std::optional<http::Response> refuse_query(const Route& route, const http::Pairs
     if (std::ranges::count(known, std::string_view{name}) > 0) continue;
     return problem(400, "bad_query",
                    known.empty() ? "no query is allowed"
-                                 : fmt::format("valid parameters: {}", route.parameters),
+                                 : std::format("valid parameters: {}", route.parameters),
                    name);
   }
   return std::nullopt;

@@ -1,5 +1,6 @@
 // Routes for the cluster's services, this agent's checks, and maintenance.
-#include <fmt/format.h>
+
+#include <format>
 
 #include "app/agent/api/body.h"
 #include "app/agent/api/call.h"
@@ -23,7 +24,7 @@ std::string select_services(ServiceSelection& selection, const std::string& name
   } else if (name == "limit") {
     const std::uint64_t number = parse_number(value).value_or(0);
     if (number < 1 || number > client_limits::instances_per_page)
-      return fmt::format("from 1 to {}", client_limits::instances_per_page);
+      return std::format("from 1 to {}", client_limits::instances_per_page);
     selection.limit = static_cast<std::size_t>(number);
   } else if (name == "after") {
     selection.after = ServiceCursor::parse(value);

@@ -1,8 +1,7 @@
 #include "app/agent/catalog/event_log.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <map>
 #include <utility>
 
@@ -12,7 +11,7 @@
 namespace gossipod::app::agent {
 
 std::string stream_event(std::string_view kind, const Json& data) {
-  return fmt::format("event: {}\ndata: {}\n", kind, json_line(data));
+  return std::format("event: {}\ndata: {}\n", kind, json_line(data));
 }
 
 class EventLog::Reader final : public http::Stream {
@@ -81,13 +80,13 @@ class EventLog::Reader final : public http::Stream {
 };
 
 std::string EventLog::id(std::uint64_t number) const {
-  return fmt::format("{}-{}", process_, number);
+  return std::format("{}-{}", process_, number);
 }
 
 void EventLog::add(const Json& event, Time happened) {
   const auto& kind = event["kind"].get_ref<const std::string&>();
   entries_.push_back(
-      {kind, fmt::format("id: {}\n{}", id(end_++), stream_event(kind, event)), happened});
+      {kind, std::format("id: {}\n{}", id(end_++), stream_event(kind, event)), happened});
   bytes_ += sizeof(Entry) + entries_.back().text.size();
   for (const auto& weak : readers_) {
     if (const auto reader = weak.lock()) reader->on_added(entries_.back());
@@ -119,7 +118,7 @@ std::uint64_t EventLog::start_of(const Selection& selection) const {
 std::string EventLog::opening(const Selection& selection) const {
   const std::uint64_t next = start_of(selection);
   // A client that is due a "reset" event keeps its old id until it has received that event.
-  return next < first() ? "retry: 2000\n\n" : fmt::format("retry: 2000\nid: {}\n\n", id(next - 1));
+  return next < first() ? "retry: 2000\n\n" : std::format("retry: 2000\nid: {}\n\n", id(next - 1));
 }
 
 std::shared_ptr<http::Stream> EventLog::follow(Selection selection) {

@@ -1,10 +1,10 @@
 #include "app/agent/catalog/service_discovery.h"
 
-#include <fmt/format.h>
 #include <gossipod/version.h>
 #include <pthread.h>
 
 #include <asio/executor_work_guard.hpp>
+#include <format>
 #include <optional>
 #include <thread>
 
@@ -21,7 +21,7 @@ namespace {
 
 // Uses microseconds because a restart can take less than a second.
 std::string process_id(WallTime started) {
-  return fmt::format("{:x}", started.time_since_epoch() / std::chrono::microseconds{1});
+  return std::format("{:x}", started.time_since_epoch() / std::chrono::microseconds{1});
 }
 
 // The objects that run on the discovery thread.

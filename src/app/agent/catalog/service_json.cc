@@ -1,8 +1,7 @@
 #include "app/agent/catalog/service_json.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <set>
 #include <utility>
 
@@ -15,7 +14,7 @@ namespace {
 // Names may contain any byte, so the cursor has them in hex.
 std::string cursor_text(const ServiceCatalog::Instance& instance) {
   const auto [name, node, port, address] = instance.key();
-  return fmt::format("{}.{}.{}{}{}", to_hex(name), to_hex(node), port, address.empty() ? "" : ".",
+  return std::format("{}.{}.{}{}{}", to_hex(name), to_hex(node), port, address.empty() ? "" : ".",
                      to_hex(address));
 }
 

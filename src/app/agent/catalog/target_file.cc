@@ -1,9 +1,9 @@
 #include "app/agent/catalog/target_file.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <filesystem>
+#include <format>
 
 #include "app/agent/catalog/targets.h"
 #include "app/net/on_io.h"
@@ -15,7 +15,7 @@ Result<void> TargetFile::check(const Settings& settings) {
   const std::string& path = settings.sd_file;
   if (path.empty()) return {};
   const auto invalid = [&](std::string_view why) {
-    return settings.complaint("sd_file", fmt::format("Invalid sd_file '{}': {}", path, why));
+    return settings.complaint("sd_file", std::format("Invalid sd_file '{}': {}", path, why));
   };
   if (!path.ends_with(".json")) return invalid("Prometheus requires a name that ends in .json");
   const std::string folder = path.substr(0, path.rfind('/') + 1) + ".";

@@ -1,10 +1,9 @@
 #include "app/agent/config/adjustments.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
 #include <cstdint>
+#include <format>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -17,7 +16,7 @@ namespace {
 
 void add_warning(Settings& settings, const std::string& key, std::string_view what) {
   settings.notes.push_back(
-      settings.complaint(key, fmt::format("Warning: '{}' {}", key, what)).detail);
+      settings.complaint(key, std::format("Warning: '{}' {}", key, what)).detail);
 }
 
 void adjust_identity(Settings& settings) {
@@ -38,7 +37,7 @@ void adjust_durations(Settings& settings) {
                                    {&settings.broadcast_timeout, "BroadcastTimeout"}}) {
     if (*time >= std::chrono::seconds{1}) continue;
     *time = std::chrono::seconds{1};
-    settings.notes.push_back(fmt::format("Warning: '{}' is too low. Setting to 1s", name));
+    settings.notes.push_back(std::format("Warning: '{}' is too low. Setting to 1s", name));
   }
   for (const auto& [time, key] : {std::pair{&settings.reconnect_timeout, "reconnect_timeout"},
                                   {&settings.tombstone_timeout, "tombstone_timeout"}}) {
@@ -82,7 +81,7 @@ void adjust_addresses(Settings& settings) {
     if (address->empty() ||
         (parts && parts->port && parts->name.empty() && !is_mistyped_ip(parts->host)))
       continue;
-    add_warning(settings, key, fmt::format("is ignored: expected host:port, not '{}'", *address));
+    add_warning(settings, key, std::format("is ignored: expected host:port, not '{}'", *address));
     address->clear();
   }
 }

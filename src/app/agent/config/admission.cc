@@ -1,6 +1,6 @@
 #include "app/agent/config/admission.h"
 
-#include <fmt/format.h>
+#include <format>
 
 namespace gossipod::app::agent {
 
@@ -23,11 +23,11 @@ Result<void> check_admission(const Settings& settings, const Config& config) {
   if (settings.origins.contains("require_key")) {
     return settings.complaint(
         "require_key",
-        fmt::format("No encryption key, but require_key is set; provide {}", sources));
+        std::format("No encryption key, but require_key is set; provide {}", sources));
   }
   if (config.bind.is_loopback() && config.advertise.value_or(config.bind).is_loopback()) return {};
   return Error{Errc::invalid_config, "",
-               fmt::format("No encryption key, so any host could join{} and run event handlers. "
+               std::format("No encryption key, so any host could join{} and run event handlers. "
                            "Make one with gossipod keygen and provide it in {}. Otherwise use only "
                            "TLS, bind to 127.0.0.1, or set require_key to false",
                            config.accepts(PacketTransport::tls) ? " without TLS" : "", sources)};

@@ -1,9 +1,8 @@
 #include "app/agent/config/command_line.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
+#include <format>
 #include <string_view>
 #include <utility>
 
@@ -54,7 +53,7 @@ constexpr auto common_flags = std::to_array<std::string_view>({
 std::string flag_help(const Setting& setting) {
   const bool repeatable = setting.holds<Setting::List>() || setting.holds<serf::Tags>();
   const std::string value = setting.default_text();
-  return with_default(fmt::format("{}{}", setting.help, repeatable ? ". Repeatable" : ""),
+  return with_default(std::format("{}{}", setting.help, repeatable ? ". Repeatable" : ""),
                       value == "off" ? "" : value);
 }
 
@@ -93,7 +92,7 @@ Result<void> check_script_checks(const Settings& settings) {
       if (check.definition.kind != CheckDefinition::Kind::command) continue;
       return Error{
           Errc::invalid_config, "",
-          fmt::format("The service '{}' has a command check, but {} is false; remove one of them",
+          std::format("The service '{}' has a command check, but {} is false; remove one of them",
                       service.name, switches.begin()->first)};
     }
   }
@@ -116,7 +115,7 @@ void check_settings(const Settings& settings, Problems& problems) {
       if (script.filter.valid()) continue;
       problems.add(settings.complaint(
           handler,
-          fmt::format("Invalid event script: Event '{}' invoking '{}'; before the first = write "
+          std::format("Invalid event script: Event '{}' invoking '{}'; before the first = write "
                       "member-join, member-leave, member-failed, member-update, member-reap, "
                       "user[:NAME], query[:NAME], service[:NAME] or *",
                       script.filter.event, shown_command(handler, script))));
@@ -125,7 +124,7 @@ void check_settings(const Settings& settings, Problems& problems) {
   if (!parse_level(settings.log_level)) {
     problems.add(settings.complaint(
         "log_level",
-        fmt::format("Invalid log level: {}. Valid log levels are: [TRACE DEBUG INFO WARN ERR]",
+        std::format("Invalid log level: {}. Valid log levels are: [TRACE DEBUG INFO WARN ERR]",
                     upper_case(settings.log_level))));
   }
   if (!settings.tags_file.empty() && !settings.tags.empty()) {
@@ -197,7 +196,7 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
   if (!std::ranges::all_of(parsed->arguments, &std::string::empty)) {
     return Error{
         Errc::invalid_config, "",
-        fmt::format("Error: word {} after 'agent' is not a flag; repeat a flag for each value, "
+        std::format("Error: word {} after 'agent' is not a flag; repeat a flag for each value, "
                     "and give a boolean flag its value after =, as in -refusals=off",
                     words.size() - parsed->arguments.size() + 1)};
   }
@@ -210,7 +209,7 @@ Result<CommandLine> CommandLine::parse(std::span<const std::string> words) {
                             (line.disable_compression_ && setting->key == "enable_compression");
     if (!overridden) return error;
     line.environment_.warnings.push_back(
-        fmt::format("Warning: {}; a flag overrides it", error.detail));
+        std::format("Warning: {}; a flag overrides it", error.detail));
   }
   return line;
 }

@@ -1,9 +1,8 @@
 #include "app/agent/config/config_file.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cmath>
+#include <format>
 #include <map>
 
 #include "app/agent/config/consul_keys.h"
@@ -30,24 +29,24 @@ std::string key_advice(const std::string& key) {
   if (option == nullptr) {
     const auto [nearest, distance] = nearest_setting(key);
     if (distance > key.size() / 2) return "remove it, or see gossipod agent -help";
-    return fmt::format("the nearest is '{}'", nearest->key);
+    return std::format("the nearest is '{}'", nearest->key);
   }
   const Spelling spelling = agent_key_of(*option);
-  if (spelling.name.empty()) return fmt::format("not a setting: {}", spelling.omitted_because);
-  return fmt::format("the agent calls it '{}'", spelling.name);
+  if (spelling.name.empty()) return std::format("not a setting: {}", spelling.omitted_because);
+  return std::format("the agent calls it '{}'", spelling.name);
 }
 
 // A library option's value as it would be typed after a flag.
 std::string option_text(const JsonValue& value) {
   if (value.kind == JsonKind::boolean) return value.number != 0 ? "true" : "false";
-  if (value.kind == JsonKind::number) return fmt::format("{}", value.number);
+  if (value.kind == JsonKind::number) return std::format("{}", value.number);
   std::string text = value.text;
   for (const JsonValue& item : value.items) text += (text.empty() ? "" : ",") + option_text(item);
   return text;
 }
 
 std::string origin_of(const JsonValue& value, const std::string& path) {
-  return fmt::format("'{}', line {}", path, value.line);
+  return std::format("'{}', line {}", path, value.line);
 }
 
 // Templates write empty values for what they do not set.
@@ -74,7 +73,7 @@ Result<void> merge_setting(Settings& settings, const JsonValue& item, const std:
       settings.script_check_switches[lower] = item.number != 0;
     if (consul && key == item.key) return *consul;
     return decoding_error(path, item.line,
-                          fmt::format("unknown key '{}'; {}", key, key_advice(key)));
+                          std::format("unknown key '{}'; {}", key, key_advice(key)));
   }
   if (leaves_unset(*setting, item)) return {};
   const auto value = json_setting(*setting, item, path);
@@ -104,7 +103,7 @@ Result<void> merge_object(Settings& settings, const JsonValue& object, const std
       problems.check(merge_services(settings.services, item, path));
     } else if (last[key] != &item) {
       settings.notes.push_back(
-          fmt::format("Warning: '{}' is ignored, since line {} sets it again ({})", shown,
+          std::format("Warning: '{}' is ignored, since line {} sets it again ({})", shown,
                       last[key]->line, origin_of(item, path)));
     } else if (key == "MDNS") {
       problems.check(merge_object(settings, item, path, "mdns."));
@@ -134,14 +133,14 @@ Result<Setting::Value> json_setting(const Setting& setting, const JsonValue& giv
   using Value = Setting::Value;
   const auto must_be = [&](std::string_view what, std::size_t line = 0) {
     return decoding_error(path, std::max(line, given.line),
-                          fmt::format("'{}' must be {}", setting.key, what));
+                          std::format("'{}' must be {}", setting.key, what));
   };
   if (setting.option() != nullptr) {
     if (given.kind == JsonKind::object) return must_be("a single value, not an object");
     auto value = setting.parse(option_text(given));
     if (value) return value;
     return decoding_error(path, given.line,
-                          fmt::format("'{}': {}", setting.key, value.error().detail));
+                          std::format("'{}': {}", setting.key, value.error().detail));
   }
   if (setting.holds<bool>()) {
     if (given.kind != JsonKind::boolean) return must_be("true or false, without quotes");

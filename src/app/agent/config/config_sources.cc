@@ -1,10 +1,9 @@
 #include "app/agent/config/config_sources.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <filesystem>
+#include <format>
 #include <set>
 
 #include "app/agent/config/paths.h"
@@ -33,7 +32,7 @@ void read_config_folder(const std::string& path, std::vector<ConfigSource>& sour
     if (file.ends_with(".json")) {
       sources.push_back({file, read_json(file), true});
     } else if (has_foreign_extension(file) || lower_case(file).ends_with(".json")) {
-      warnings.push_back(fmt::format(
+      warnings.push_back(std::format(
           "Warning: '{}' is ignored; config files must be JSON, with a name that ends in .json",
           file));
     }

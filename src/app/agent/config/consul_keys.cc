@@ -1,9 +1,8 @@
 #include "app/agent/config/consul_keys.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
+#include <format>
 #include <span>
 
 #include "base/text.h"
@@ -135,7 +134,7 @@ std::optional<Result<void>> check_consul_key(KeyScope scope, const JsonValue& it
       if (!is_same_key(name, item.key)) continue;
       if (keys.accepts(item)) return Result<void>{};
       return decoding_error(path, item.line,
-                            fmt::format("'{}' is a Consul key that gossipod does not support; {}",
+                            std::format("'{}' is a Consul key that gossipod does not support; {}",
                                         name, keys.advice));
     }
   }

@@ -1,9 +1,8 @@
 #include "app/agent/config/environment.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cstdlib>
+#include <format>
 
 #include "app/agent/config/config_file.h"
 #include "app/options/flags.h"
@@ -41,11 +40,11 @@ void warn_if_misspelled(const std::string& name, std::vector<std::string>& warni
   for (const Setting& setting : all_settings()) known += std::string{setting.key} + "_";
   bool shares_a_word = false;
   for (std::string_view rest = key; !rest.empty() && !shares_a_word;)
-    shares_a_word = known.find(fmt::format("_{}_", take_until(rest, '_'))) != std::string::npos;
+    shares_a_word = known.find(std::format("_{}_", take_until(rest, '_'))) != std::string::npos;
   const bool similar = distance <= key.size() / 3 + 1;
   if (!similar && !shares_a_word) return;
   warnings.push_back(
-      fmt::format("Warning: {} is ignored; {}", escaped(name),
+      std::format("Warning: {} is ignored; {}", escaped(name),
                   similar ? "did you mean " + nearest->variable() + "?" : "it is not a setting"));
 }
 
@@ -96,7 +95,7 @@ Environment take_environment() {
       } else {
         result.invalid.emplace_back(
             &*setting, Error{Errc::invalid_config, "",
-                             fmt::format("Invalid {}: {}", name, parsed.error().detail)});
+                             std::format("Invalid {}: {}", name, parsed.error().detail)});
       }
     }
   }

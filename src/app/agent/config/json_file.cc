@@ -1,12 +1,12 @@
 #include "app/agent/config/json_file.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cctype>
 #include <cerrno>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <sstream>
 #include <system_error>
@@ -194,7 +194,7 @@ Result<std::string> read_small_file(const std::string& path) {
     if (count == 0) return bytes;
   }
   return Error{Errc::too_large, "",
-               fmt::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
+               std::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
 }
 
 Result<std::string> read_secret_file(const std::string& path) {
@@ -218,7 +218,7 @@ Result<serf::Tags> tags_of(const JsonValue& object, const std::string& path) {
     if (tag.kind != Kind::string && tag.kind != Kind::null) {
       problems.add(decoding_error(
           path, tag.line,
-          fmt::format("the tag '{}' must be a string; put it in double quotes", tag.key)));
+          std::format("the tag '{}' must be a string; put it in double quotes", tag.key)));
     }
     tags[tag.key] = tag.text;
   }
@@ -234,13 +234,13 @@ std::string json_text(const serf::Tags& tags) {
 Error reading_error(const std::string& path, int error_number) {
   return {
       Errc::system, "",
-      fmt::format("Error reading '{}': {}; {}", path, std::generic_category().message(error_number),
+      std::format("Error reading '{}': {}; {}", path, std::generic_category().message(error_number),
                   error_number == EACCES ? "let the agent's user read it" : "check the path")};
 }
 
 Error decoding_error(const std::string& path, std::size_t line, std::string_view what) {
   return {Errc::invalid_config, "",
-          fmt::format("Error decoding '{}': line {}: {}", path, line, what)};
+          std::format("Error decoding '{}': line {}: {}", path, line, what)};
 }
 
 }  // namespace gossipod::app::agent

@@ -1,7 +1,6 @@
 #include "app/agent/config/key_store.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <openssl/sha.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -9,6 +8,7 @@
 
 #include <algorithm>
 #include <array>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <utility>
 
@@ -92,7 +92,7 @@ Result<StoredKeys> KeyStore::read() const {
   const char* const source = content_ == Content::keys ? "configured key" : "keyring file";
   return Error{
       Errc::invalid_config, "",
-      fmt::format("{}. Deleting the file returns to the {}", stored.error().detail, source)};
+      std::format("{}. Deleting the file returns to the {}", stored.error().detail, source)};
 }
 
 Result<void> KeyStore::write(KeySpan keys, const Changes& changes) const {

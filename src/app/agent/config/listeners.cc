@@ -1,8 +1,7 @@
 #include "app/agent/config/listeners.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <string>
 #include <utility>
 #include <vector>
@@ -93,10 +92,10 @@ Result<void> check_listeners(const Settings& settings, const std::optional<Endpo
       return each.includes(next) || next.includes(each);
     });
     if (other != earlier.end()) {
-      const std::string what = next.endpoint ? fmt::format("port {}", next.endpoint->port)
-                                             : fmt::format("'{}'", next.path);
+      const std::string what = next.endpoint ? std::format("port {}", next.endpoint->port)
+                                             : std::format("'{}'", next.path);
       problems.add(settings.invalid(
-          next.key, fmt::format("{} is also used by {}; change one of them", what, other->key)));
+          next.key, std::format("{} is also used by {}; change one of them", what, other->key)));
     }
     earlier.push_back(next);
   }

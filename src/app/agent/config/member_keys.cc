@@ -1,9 +1,9 @@
 #include "app/agent/config/member_keys.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <format>
 #include <memory>
 #include <mutex>
 #include <utility>
@@ -24,7 +24,7 @@ std::string ignored_key_notice(const Keyring& stored, const Keyring& configured,
                                const KeyPlaces& places, const std::string& file) {
   const bool has_keys = contains_all(stored, configured);
   if (configured.empty() || (has_keys && stored.front() == configured.front())) return {};
-  return fmt::format(
+  return std::format(
       "{0} is ignored, because the keyring file '{1}' exists and {2}. That is normal after a key "
       "rotation; configure the current key to end this warning. If you have done so, this member "
       "has missed a key change, so delete '{1}'",
@@ -77,7 +77,7 @@ Result<MemberKeys> keys_of_store(const Keyring& configured, const KeyPlaces& pla
   member.writer = [store, option = places.option](KeySpan keys) -> Result<void> {
     if (const auto written = store.write(keys); !written) {
       return Error{Errc::system, written.error().field,
-                   fmt::format("{}; a restart would undo the change, so set {} to a writable file",
+                   std::format("{}; a restart would undo the change, so set {} to a writable file",
                                written.error().detail, option)};
     }
     return {};
@@ -110,7 +110,7 @@ Result<MemberKeys> keys_of_named_file(const Keyring& configured, const Keyring& 
     if (const auto allowed = check_not_removed(first, places.source); !allowed)
       return allowed.error();
     member.keys = first;
-    member.notice = fmt::format(
+    member.notice = std::format(
         "the keyring file '{}' is ignored, because it has never held {}. The first join or key "
         "change overwrites it",
         path, places.source);

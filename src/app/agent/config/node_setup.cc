@@ -1,7 +1,6 @@
 #include "app/agent/config/node_setup.h"
 
-#include <fmt/format.h>
-
+#include <format>
 #include <utility>
 
 #include "app/agent/config/advertised_address.h"
@@ -34,8 +33,8 @@ Result<Endpoint> bind_address(const Settings& settings) {
   return settings.complaint(
       "interface",
       bind->is_unspecified()
-          ? fmt::format("Failed to find usable address for interface '{}'", settings.interface)
-          : fmt::format("Interface '{}' has no '{}' address", settings.interface,
+          ? std::format("Failed to find usable address for interface '{}'", settings.interface)
+          : std::format("Interface '{}' has no '{}' address", settings.interface,
                         ip_to_string(*bind)));
 }
 
@@ -75,7 +74,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   if (settings.protocol < 2 || settings.protocol > 5) {
     problems.add(start_error(
         settings, {Errc::invalid_config, "protocol",
-                   fmt::format("version '{}' must be in range: [2, 5]", settings.protocol)}));
+                   std::format("version '{}' must be in range: [2, 5]", settings.protocol)}));
   }
   const auto tags = TagStore{settings}.restore(settings.tags);
   if (!tags) problems.add(setup_error(tags.error()));
@@ -86,7 +85,7 @@ Result<NodeSetup> node_setup(const Settings& settings, const Keyring& credential
   for (const std::string& path : {settings.keyring_file, settings.tags_file}) {
     if (!is_read_only(path)) continue;
     setup.warnings.push_back(
-        fmt::format("Warning: '{}' is not writable, so changes to it will be refused", path));
+        std::format("Warning: '{}' is not writable, so changes to it will be refused", path));
   }
 
   setup.config = *config;

@@ -1,9 +1,8 @@
 #include "app/agent/config/removed_keys.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <filesystem>
+#include <format>
 
 #include "app/os/state_folder.h"
 
@@ -45,7 +44,7 @@ Result<void> refuse_if_listed(const std::vector<std::string>& ids, const std::st
   if (!listed) return listed.error();
   if (!*listed) return {};
   return Error{Errc::invalid_config, "",
-               fmt::format("{}. To use the key anyway, delete '{}'", problem, removed_keys_path())};
+               std::format("{}. To use the key anyway, delete '{}'", problem, removed_keys_path())};
 }
 
 }  // namespace
@@ -64,7 +63,7 @@ bool has_removed_key(const Keyring& keys) { return lists_any(key_ids(keys)).valu
 Result<void> check_not_removed(const Keyring& keys, std::string_view source) {
   return refuse_if_listed(
       key_ids(keys),
-      fmt::format("{} was removed by a key rotation on this host. Configure the current key, or "
+      std::format("{} was removed by a key rotation on this host. Configure the current key, or "
                   "return to the name, port, snapshot and keyring file of that time",
                   source));
 }
@@ -73,7 +72,7 @@ Result<void> check_not_restored(const Keyring& keys, const std::string& keyring_
   std::vector<std::string> ids = key_ids(keys);
   for (std::string& id : ids) id = id_in_file(id, keyring_file);
   return refuse_if_listed(
-      ids, fmt::format("the keyring file '{}' contains a key that a rotation has removed from it. "
+      ids, std::format("the keyring file '{}' contains a key that a rotation has removed from it. "
                        "Put the current keys into it, and keep other tools from overwriting it",
                        keyring_file));
 }

@@ -1,11 +1,9 @@
 #include "app/agent/config/service_config.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <format>
 #include <map>
 #include <set>
 #include <span>
@@ -60,13 +58,13 @@ class DefinitionReader {
           known, [&](std::string_view name) { return is_same_key(name, item.key); });
       if (key != known.end()) {
         if (const auto [first, is_new] = items_.emplace(*key, &item); !is_new) {
-          fail(item, fmt::format("'{}' is already set in line {}; remove one of them", *key,
+          fail(item, std::format("'{}' is already set in line {}; remove one of them", *key,
                                  first->second->line));
         }
       } else if (const auto consul = check_consul_key(scope, item, path_)) {
         problems_.check(*consul);
       } else {
-        fail(item, fmt::format("unknown key '{}' in a {}; {}", shown_text(item.key),
+        fail(item, std::format("unknown key '{}' in a {}; {}", shown_text(item.key),
                                scope == KeyScope::check ? "check" : "service",
                                advice(lower_case(item.key.substr(0, key_bytes_max)), known)));
       }
@@ -91,7 +89,7 @@ class DefinitionReader {
              std::vector<std::string>& target) {
     const auto is_string = [](const JsonValue& item) { return item.kind == ValueKind::string; };
     if (list.kind != ValueKind::list || !std::ranges::all_of(list.items, is_string))
-      return must_be(list, key, fmt::format("a list of strings such as {}", example));
+      return must_be(list, key, std::format("a list of strings such as {}", example));
     if (!std::ranges::all_of(list.items, &JsonValue::is_text))
       return must_be(list, key, no_zero_byte);
     for (const JsonValue& item : list.items) target.push_back(item.text);
@@ -111,7 +109,7 @@ class DefinitionReader {
     if (value == nullptr) return;
     if (value->kind != ValueKind::number || value->number != std::trunc(value->number) ||
         value->number < 0 || value->number > most)
-      return must_be(*value, key, fmt::format("a whole number up to {}, without quotes", most));
+      return must_be(*value, key, std::format("a whole number up to {}, without quotes", most));
     if (value->number != 0) target = static_cast<Number>(value->number);
   }
 
@@ -125,7 +123,7 @@ class DefinitionReader {
   }
 
   void must_be(const JsonValue& at, std::string_view key, std::string_view what) {
-    fail(at, fmt::format("'{}' must be {}", key, what));
+    fail(at, std::format("'{}' must be {}", key, what));
   }
   void fail(const JsonValue& at, std::string_view what) {
     problems_.add(decoding_error(path_, at.line, what));
@@ -138,9 +136,9 @@ class DefinitionReader {
   static std::string advice(const std::string& key, std::span<const std::string_view> known) {
     const auto distance = [&](std::string_view name) { return edit_distance(key, name); };
     const std::string_view nearest = *std::ranges::min_element(known, {}, distance);
-    if (distance(nearest) <= 2) return fmt::format("the nearest is '{}'", nearest);
+    if (distance(nearest) <= 2) return std::format("the nearest is '{}'", nearest);
     if (std::ranges::find(check_keys, key) != check_keys.end()) return "move it into 'check'";
-    return fmt::format("remove it; the keys are {}", fmt::join(known, ", "));
+    return std::format("remove it; the keys are {}", join(known));
   }
 
   const JsonValue& object_;
@@ -186,7 +184,7 @@ void read_check_request(DefinitionReader& reader, CheckDefinition& check) {
     for (const std::string_view key : {"method", "header", "body"}) {
       const JsonValue* value = reader.find(key);
       if (value == nullptr || (key == "method" && value->text == check.method)) continue;
-      reader.fail(*value, fmt::format("'{}' applies only to 'http' checks; remove it", key));
+      reader.fail(*value, std::format("'{}' applies only to 'http' checks; remove it", key));
     }
     return;
   }
@@ -235,7 +233,7 @@ Result<NamedCheck> read_check(const JsonValue& object, const std::string& path) 
   reader.text("name", named.name);
   if (const auto valid = validate_check(check); !valid && has_target(check)) {
     const std::string_view key = check.args.empty() ? kind_name(check.kind) : "args";
-    reader.fail(*reader.find(key), fmt::format("'{}' check: {}", key, valid.error().detail));
+    reader.fail(*reader.find(key), std::format("'{}' check: {}", key, valid.error().detail));
   }
   if (!reader.problems().empty()) return reader.problems().error();
   return named;
@@ -273,7 +271,7 @@ void read_service_checks(DefinitionReader& reader, const std::string& path,
     for (const JsonValue& item : one_or_many(*checks)) {
       if (item.is_blank()) continue;
       if (++count > checks_per_service_max) {
-        return reader.fail(item, fmt::format("a service has at most {} checks; combine some in one "
+        return reader.fail(item, std::format("a service has at most {} checks; combine some in one "
                                              "'command'",
                                              checks_per_service_max));
       }
@@ -287,11 +285,11 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
   constexpr std::string_view example = R"({"name": "web", "port": 8080})";
   if (object.kind != ValueKind::object) {
     return decoding_error(path, object.line,
-                          fmt::format("a service must be an object such as {}", example));
+                          std::format("a service must be an object such as {}", example));
   }
   DefinitionReader reader{object, path};
   reader.accept_keys(KeyScope::service, service_keys);
-  ServiceDefinition service{.origin = fmt::format("'{}', line {}", path, object.line)};
+  ServiceDefinition service{.origin = std::format("'{}', line {}", path, object.line)};
   reader.text("name", service.name);
   reader.text("id", service.id);
   reader.number("port", UINT16_MAX, service.port);
@@ -299,9 +297,9 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
   read_service_tags(reader, service);
   service.name = lower_case(service.name);  // as DNS compares it
   if (const JsonValue* name = reader.find("name"); name == nullptr) {
-    reader.fail(object, fmt::format("a service needs a 'name', as in {}", example));
+    reader.fail(object, std::format("a service needs a 'name', as in {}", example));
   } else if (!service.name.empty() && !is_service_name(service.name)) {
-    reader.fail(*name, fmt::format("the service name '{}' is not valid in DNS; {}",
+    reader.fail(*name, std::format("the service name '{}' is not valid in DNS; {}",
                                    shown_text(name->text), service_name_rule));
   }
   read_service_checks(reader, path, service);
@@ -313,12 +311,12 @@ Result<ServiceDefinition> read_service(const JsonValue& object, const std::strin
 std::string service_conflict(const ServiceDefinition& earlier, const ServiceDefinition& service) {
   if (earlier.name == service.name && earlier.port == service.port &&
       earlier.address == service.address) {
-    return fmt::format(
+    return std::format(
         "the service '{}' with this address and port is already defined in {}; remove one",
         service.name, earlier.origin);
   }
   if (service.id.empty() || earlier.id != service.id) return {};
-  return fmt::format("the id '{}' is already used in {}; change one", shown_text(service.id),
+  return std::format("the id '{}' is already used in {}; change one", shown_text(service.id),
                      earlier.origin);
 }
 

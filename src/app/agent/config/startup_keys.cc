@@ -1,6 +1,6 @@
 #include "app/agent/config/startup_keys.h"
 
-#include <fmt/format.h>
+#include <format>
 
 #include "app/agent/config/default_paths.h"
 #include "base/key_text.h"
@@ -19,7 +19,7 @@ Result<MemberKeys> startup_keys(const Settings& settings, const Keyring& credent
   constexpr std::string_view credential = "a key from GOSSIPOD_KEY or the credential gossipod.key";
   if (!credentials.empty() && credentials != configured)
     warnings.push_back(
-        fmt::format("Warning: {} is ignored, because encrypt_key is set", credential));
+        std::format("Warning: {} is ignored, because encrypt_key is set", credential));
 
   auto member =
       member_keys(configured,

@@ -1,11 +1,11 @@
 #include "app/agent/config/validation.h"
 
-#include <fmt/format.h>
 #include <gossipod/gossipod.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <format>
 #include <nlohmann/json.hpp>
 #include <type_traits>
 
@@ -126,7 +126,7 @@ Result<void> check_startup(const Settings& settings, const Result<NodeSetup>& se
        {std::pair{"snapshot_path", settings.snapshot_path}, {"rpc_socket", settings.rpc_socket}}) {
     const std::string folder = path.substr(0, path.rfind('/') + 1);
     if (folder.empty() || access(folder.c_str(), F_OK) == 0) continue;
-    problems.add(settings.invalid(key, fmt::format("the folder of '{}' does not exist", path)));
+    problems.add(settings.invalid(key, std::format("the folder of '{}' does not exist", path)));
   }
   if (settings.enable_syslog) problems.check(open_syslog(settings));
   problems.check(MdnsDiscovery::check(settings));
@@ -156,7 +156,7 @@ Result<void> check_later_steps(const Settings& settings) {
   if (!can_be_snapshot(settings.snapshot_path)) {
     problems.add(settings.invalid(
         "snapshot_path",
-        fmt::format("'{}' is not a snapshot; name another file", settings.snapshot_path)));
+        std::format("'{}' is not a snapshot; name another file", settings.snapshot_path)));
   }
   return problems.result();
 }

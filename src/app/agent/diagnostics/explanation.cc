@@ -1,9 +1,7 @@
 #include "app/agent/diagnostics/explanation.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
+#include <format>
 #include <vector>
 
 #include "app/text/text.h"
@@ -22,8 +20,8 @@ std::string time_of_day(WallTime time) {
 
 std::string time_between(WallTime from, WallTime to) {
   const double seconds = std::max(std::chrono::duration<double>{to - from}.count(), 0.0);
-  if (seconds < 1) return fmt::format("{:.0f} ms", seconds * 1000);
-  return seconds < 120 ? fmt::format("{:.1f} s", seconds) : fmt::format("{:.0f} min", seconds / 60);
+  if (seconds < 1) return std::format("{:.0f} ms", seconds * 1000);
+  return seconds < 120 ? std::format("{:.1f} s", seconds) : std::format("{:.0f} min", seconds / 60);
 }
 
 std::string death_text(const Step& step) {
@@ -31,7 +29,7 @@ std::string death_text(const Step& step) {
   if (step.evidence == Evidence::none) return declared;
   if (step.evidence == Evidence::silence)
     return declared + "; it did not respond or refute the suspicion";
-  return fmt::format("{}; {}its port refused connections: {}", declared,
+  return std::format("{}; {}its port refused connections: {}", declared,
                      step.evidence == Evidence::bond_ended ? "a TCP connection closed, then " : "",
                      process_gone);
 }
@@ -75,7 +73,7 @@ std::string incident_text(const Incident& incident) {
     const bool probed = incident.failed_probe != nullptr &&
                         suspicion->at - incident.failed_probe->at < std::chrono::seconds{30};
     const WallTime began = probed ? incident.failed_probe->at : suspicion->at;
-    clauses.push_back(fmt::format("first suspected by {} {}at {}", suspicion->by,
+    clauses.push_back(std::format("first suspected by {} {}at {}", suspicion->by,
                                   probed ? "after a failed probe " : "", time_of_day(began)));
     if (!incident.peers.empty()) clauses.push_back("confirmed by " + listed(incident.peers));
     if (incident.death != nullptr) {
@@ -88,14 +86,14 @@ std::string incident_text(const Incident& incident) {
   }
   if (incident.death != nullptr) clauses.push_back(death_text(*incident.death));
   if (incident.leave != nullptr) clauses.push_back("it " + step_text(*incident.leave));
-  return fmt::format("{}", fmt::join(clauses, ", "));
+  return join(clauses);
 }
 
 std::string state_sentence(const MemberRecord& member, const Incident& incident) {
   const std::string since = time_of_day(member.since) +
                             local_time(" %Z", std::chrono::system_clock::to_time_t(member.since));
   if (member.from_snapshot && member.state == MemberState::dead) {
-    return fmt::format("{} failed before {}: it has not responded since this agent restarted.",
+    return std::format("{} failed before {}: it has not responded since this agent restarted.",
                        member.name, since);
   }
   std::string why = incident_text(incident);
@@ -104,12 +102,12 @@ std::string state_sentence(const MemberRecord& member, const Incident& incident)
     const char* verb = member.state == MemberState::suspect ? "has been suspected since"
                        : member.state == MemberState::dead  ? "failed at"
                                                             : "left at";
-    return fmt::format("{} {} {}{}{}.", member.name, verb, since, why.empty() ? "" : ": ", why);
+    return std::format("{} {} {}{}{}.", member.name, verb, since, why.empty() ? "" : ": ", why);
   }
-  if (why.empty()) return fmt::format("{} is alive (known since {}).", member.name, since);
+  if (why.empty()) return std::format("{} is alive (known since {}).", member.name, since);
   const Step* gone = incident.death != nullptr ? incident.death : incident.leave;
-  if (gone == nullptr) return fmt::format("{} recovered at {}: {}.", member.name, since, why);
-  return fmt::format("{} rejoined at {}, after {}. Previously: {}.", member.name, since,
+  if (gone == nullptr) return std::format("{} recovered at {}: {}.", member.name, since, why);
+  return std::format("{} rejoined at {}, after {}. Previously: {}.", member.name, since,
                      time_between(gone->at, member.since), why);
 }
 
@@ -119,7 +117,7 @@ std::string port_sentence(PortState port) {
       return " Its port accepts connections: the process is paused, overloaded or partitioned from "
              "its peers, or another process is using the port.";
     case PortState::refused:
-      return fmt::format(" Its port refuses connections: {}.", process_gone);
+      return std::format(" Its port refuses connections: {}.", process_gone);
     case PortState::silent:
       return " Its port does not respond: the host is down or unreachable.";
     default:
@@ -133,8 +131,8 @@ std::string listed(std::span<const std::string> names) {
   constexpr std::size_t shown = 3;
   if (names.size() < 2) return names.empty() ? "" : names.front();
   const bool all = names.size() <= shown;
-  return fmt::format("{} and {}", fmt::join(names.first(all ? names.size() - 1 : shown), ", "),
-                     all ? names.back() : fmt::format("{} more", names.size() - shown));
+  return std::format("{} and {}", join(names.first(all ? names.size() - 1 : shown), ", "),
+                     all ? names.back() : std::format("{} more", names.size() - shown));
 }
 
 std::string step_text(const Step& step) {
@@ -173,21 +171,21 @@ std::string explanation(const MemberRecord& member, std::span<const Step> histor
   const auto refuted =
       std::ranges::find(history.rbegin(), history.rend(), StepKind::refuted, &Step::kind);
   if (refuted != history.rend() && !refuted->by.empty()) {
-    text += fmt::format(" It refuted a suspicion from {} at {}.", refuted->by,
+    text += std::format(" It refuted a suspicion from {} at {}.", refuted->by,
                         time_of_day(refuted->at));
   }
   if (member.leaving) text += " It is leaving.";
   if (const auto times = std::ranges::count(history, StepKind::suspect, &Step::kind); times > 1) {
     text +=
-        fmt::format(" It was suspected {} times since {}.", times, time_of_day(history.front().at));
+        std::format(" It was suspected {} times since {}.", times, time_of_day(history.front().at));
   }
   if (member.is_live() && probes.lost > 0) {
-    text += fmt::format(" {} of this agent's last {} probes got no direct response.", probes.lost,
+    text += std::format(" {} of this agent's last {} probes got no direct response.", probes.lost,
                         probes.probes);
   }
   for (const Step* step : {incident.suspicion, incident.death}) {
     if (step == nullptr || (step->health_score <= 2 && step->late_turns == 0)) continue;
-    return text + fmt::format(
+    return text + std::format(
                       " This agent was degraded (health score {}, event-loop stalls {}); "
                       "compare with another agent.",
                       step->health_score, step->late_turns);

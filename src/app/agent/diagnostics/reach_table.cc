@@ -1,8 +1,7 @@
 #include "app/agent/diagnostics/reach_table.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <map>
 #include <numeric>
 
@@ -37,7 +36,7 @@ class Findings {
       // In a full partition, no rows arrive from the other side.
       for (const auto& [value, group] : groups) {
         if (group.size() > 1 && group == unreached && group != all_)
-          sentences_.push_back(fmt::format("{} {} is down or partitioned", tag, value));
+          sentences_.push_back(std::format("{} {} is down or partitioned", tag, value));
       }
     }
     for (const std::size_t member : all_) find_single_links(member);
@@ -90,7 +89,7 @@ class Findings {
         const Count there = count(a->second, b->second), back = count(b->second, a->second);
         if (there.reached + back.reached > 0 || there.broken + back.broken < 2) continue;
         sentences_.push_back(
-            fmt::format("{0} {1} and {0} {2} are partitioned", tag, a->first, b->first));
+            std::format("{0} {1} and {0} {2} are partitioned", tag, a->first, b->first));
         mark_reported(a->second, b->second);
         mark_reported(b->second, a->second);
       }
@@ -108,9 +107,9 @@ class Findings {
     const std::string& name = members_[from].name;
     if (both_ways.size() == 1) {
       sentences_.push_back(
-          fmt::format("{} and {} cannot reach each other", name, names(both_ways)));
+          std::format("{} and {} cannot reach each other", name, names(both_ways)));
     } else if (!both_ways.empty()) {
-      sentences_.push_back(fmt::format("{} is partitioned from {}", name, names(both_ways)));
+      sentences_.push_back(std::format("{} is partitioned from {}", name, names(both_ways)));
     }
     const std::string but = name + ", but the reverse direction fails";
     report(one_way, "can reach " + but, "can reach " + but);
@@ -196,7 +195,7 @@ std::vector<std::string> ReachTable::findings() const {
         "Nothing was tested: a test needs two members, including a gossipod agent with http_addr");
   }
   if (links.broken == 0 && links.reached > 0)
-    sentences.push_back(fmt::format("No broken links ({} tested)", links.reached));
+    sentences.push_back(std::format("No broken links ({} tested)", links.reached));
   return sentences;
 }
 

@@ -1,9 +1,9 @@
 #include "app/agent/diagnostics/reach_tester.h"
 
-#include <fmt/format.h>
 #include <gossipod/async.h>
 
 #include <algorithm>
+#include <format>
 #include <stop_token>
 #include <utility>
 
@@ -49,7 +49,7 @@ void ReachTester::test(std::vector<std::string> names, Listener listener) {
   if (names.size() > client_limits::reach_members) {
     return listener.on_done(
         Error{Errc::too_large, "members",
-              fmt::format("at most {} members can be tested", client_limits::reach_members)});
+              std::format("at most {} members can be tested", client_limits::reach_members)});
   }
   if (names.empty()) names = default_names();
   ReachTable table;
@@ -62,7 +62,7 @@ void ReachTester::test(std::vector<std::string> names, Listener listener) {
   }
   if (const auto left = retry_after().count(); left > 0) {
     return listener.on_done(Error{Errc::busy, "",
-                                  fmt::format("only one test is allowed every {} s; retry in {} s",
+                                  std::format("only one test is allowed every {} s; retry in {} s",
                                               client_limits::reach_interval.count(), left)});
   }
   next_test_ = std::chrono::steady_clock::now() + client_limits::reach_interval;

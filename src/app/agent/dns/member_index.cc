@@ -1,8 +1,7 @@
 #include "app/agent/dns/member_index.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 #include <tuple>
 
 #include "app/agent/dns/names.h"
@@ -24,8 +23,8 @@ void keep_distinct(std::vector<HostPort>& entries, Key key) {
 void add_service_names(const Service& service, HostPort entry,
                        const std::function<void(const std::string&, HostPort)>& add) {
   const auto add_rfc2782 = [&](std::string_view protocol) {
-    add(fmt::format("_{}._{}.service", service.name, protocol), entry);
-    add(fmt::format("_{}._{}", service.name, protocol), entry);
+    add(std::format("_{}._{}.service", service.name, protocol), entry);
+    add(std::format("_{}._{}", service.name, protocol), entry);
   };
   std::set<std::string> tags;
   for (const std::string& tag : service.tags) tags.insert(lower_case(tag));
@@ -35,7 +34,7 @@ void add_service_names(const Service& service, HostPort entry,
   if (tags.contains("udp") || !tags.contains("tcp")) add_rfc2782("udp");
   entry.by_tag = true;
   for (const std::string& tag : tags) {
-    add(fmt::format("{}.{}.service", tag, service.name), entry);
+    add(std::format("{}.{}.service", tag, service.name), entry);
     // With a dot, the name would lie below that of another service or member.
     if (tag.find('.') == std::string::npos) add_rfc2782(tag);
   }
@@ -124,7 +123,7 @@ void MemberIndex::add(const MemberRecord& member) {
   const std::string target = full_name(named ? node : address_name(member.endpoint));
   host.own.target = dns_name(target);
   if (!named && warned_.insert(member.name).second) {
-    warn_(fmt::format("The name {} {}; the member is served as {}", gossipod::quote(member.name),
+    warn_(std::format("The name {} {}; the member is served as {}", gossipod::quote(member.name),
                       host.shadowed ? "differs from another only in case" : "is not valid in DNS",
                       target));
   }
@@ -170,7 +169,7 @@ MemberIndex::Names MemberIndex::names_of(const std::string& member, Host& host) 
 
   const auto tag_port = parse_port(tag_value(tags, options_.port_tag));
   for (const auto& [key, value] : tags)
-    add_if_valid(fmt::format("{}.{}.tag", value, key), {&host, &host.own, tag_port.value_or(0)});
+    add_if_valid(std::format("{}.{}.tag", value, key), {&host, &host.own, tag_port.value_or(0)});
   return names;
 }
 

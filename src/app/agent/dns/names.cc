@@ -1,6 +1,6 @@
 #include "app/agent/dns/names.h"
 
-#include <fmt/format.h>
+#include <format>
 
 #include "app/net/dns_wire.h"
 #include "app/text/text.h"
@@ -42,7 +42,7 @@ std::string reverse_name(const Endpoint& endpoint) {
   const bool v4 = endpoint.is_v4();
   std::string name = v4 ? "in-addr.arpa" : "ip6.arpa";
   for (const std::uint8_t byte : endpoint.address())
-    name.insert(0, v4 ? fmt::format("{}.", byte) : fmt::format("{:x}.{:x}.", byte & 15, byte >> 4));
+    name.insert(0, v4 ? std::format("{}.", byte) : std::format("{:x}.{:x}.", byte & 15, byte >> 4));
   return name;
 }
 

@@ -1,8 +1,7 @@
 #include "app/agent/dns/options.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
+#include <format>
 
 #include "app/agent/config/problems.h"
 #include "app/agent/dns/names.h"
@@ -19,7 +18,7 @@ Result<Options> Options::from(const Settings& settings) {
   const std::size_t longest = name_length_max - address_name(Endpoint{}).size() - 1;
   if (!is_valid_name(domain) || domain.size() > longest) {
     problems.add(settings.invalid(
-        "dns_domain", fmt::format("{} must consist of labels of 1 to 63 letters, digits, - or "
+        "dns_domain", std::format("{} must consist of labels of 1 to 63 letters, digits, - or "
                                   "_, and be at most {} bytes long",
                                   gossipod::quote(settings.dns_domain), longest)));
   }

@@ -1,12 +1,12 @@
 #include "app/agent/dns/udp_server.h"
 
-#include <fmt/format.h>
 #include <netinet/in.h>
 #include <sys/socket.h>
 
 #include <array>
 #include <cerrno>
 #include <cstring>
+#include <format>
 #include <system_error>
 #include <utility>
 
@@ -54,7 +54,7 @@ Result<runtime::Fd> UdpServer::bind(const SocketAddress& address) {
   const int code = errno;
   return Error{
       code == EADDRINUSE ? Errc::address_in_use : Errc::system, "",
-      fmt::format("listen udp {}: {}", address.text(), std::generic_category().message(code))};
+      std::format("listen udp {}: {}", address.text(), std::generic_category().message(code))};
 }
 
 UdpServer::UdpServer(asio::io_context& io, Responder& responder, runtime::Fd socket)

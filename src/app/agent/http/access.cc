@@ -1,10 +1,10 @@
 #include "app/agent/http/access.h"
 
-#include <fmt/format.h>
 #include <sys/stat.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <format>
 
 #include "app/agent/catalog/limits.h"
 #include "app/agent/config/json_file.h"
@@ -32,14 +32,14 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
   }
   if (struct stat file{};
       ::stat(path.c_str(), &file) != 0 || (file.st_mode & (S_IROTH | S_IWOTH)) != 0)
-    return refusal(fmt::format("'{}' is readable or writable by other users; use chmod 600{}", path,
+    return refusal(std::format("'{}' is readable or writable by other users; use chmod 600{}", path,
                                for_secret));
   std::string token{trimmed(plain_text(*bytes))};
   if (token.size() < client_limits::token_bytes_min ||
       token.size() > client_limits::token_bytes_max ||
       !std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; })) {
     return refusal(
-        fmt::format("'{}' must contain one token of {} to {} ASCII characters; "
+        std::format("'{}' must contain one token of {} to {} ASCII characters; "
                     "generate one with gossipod keygen",
                     path, client_limits::token_bytes_min, client_limits::token_bytes_max));
   }
@@ -82,7 +82,7 @@ Result<Access> Access::load(const Settings& settings) {
   for (const std::string& host : settings.http_hosts) {
     if (!access.origins_.add_name(host)) {
       problems.add(settings.invalid(
-          "http_hosts", fmt::format("'{}' is not a host name such as status.example.com", host)));
+          "http_hosts", std::format("'{}' is not a host name such as status.example.com", host)));
     }
   }
   if (!problems.empty()) return problems.error();

@@ -1,11 +1,11 @@
 #include "app/agent/http/connection.h"
 
-#include <fmt/format.h>
 #include <sys/socket.h>
 
 #include <array>
 #include <asio/post.hpp>
 #include <cerrno>
+#include <format>
 #include <utility>
 
 namespace gossipod::app::agent::http {
@@ -97,11 +97,11 @@ void Connection::parse() {
       return refuse(problem(400, "bad_request", "send valid HTTP/1.0 or HTTP/1.1, without TLS"));
     case Status::header_too_large:
       return refuse(problem(431, "header",
-                            fmt::format("the header exceeds {} bytes or {} lines",
+                            std::format("the header exceeds {} bytes or {} lines",
                                         client_limits::header_bytes, client_limits::header_lines)));
     case Status::body_too_large:
       return refuse(body_limit_.refusal.value_or(
-          problem(413, "body", fmt::format("the body exceeds {} bytes", body_limit_.bytes))));
+          problem(413, "body", std::format("the body exceeds {} bytes", body_limit_.bytes))));
     case Status::done:
       break;
   }

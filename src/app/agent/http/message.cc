@@ -1,10 +1,9 @@
 #include "app/agent/http/message.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 #include <ctime>
+#include <format>
 
 #include "app/agent/http/request_parser.h"
 #include "app/text/text.h"
@@ -69,16 +68,16 @@ Response problem(int status, std::string_view code, std::string_view detail,
 }
 
 std::string response_head(const Response& response, bool keep_alive) {
-  std::string head = fmt::format(
+  std::string head = std::format(
       "HTTP/1.1 {} {}\r\nDate: {}\r\nConnection: {}\r\nCache-Control: no-store\r\n"
       "X-Content-Type-Options: nosniff\r\nCross-Origin-Resource-Policy: same-origin\r\n",
       response.status, status_phrase(response.status), http_date(),
       keep_alive ? "keep-alive" : "close");
   if (!response.content_type.empty())
-    head += fmt::format("Content-Type: {}\r\n", response.content_type);
+    head += std::format("Content-Type: {}\r\n", response.content_type);
   if (!response.stream && response.status != 204)
-    head += fmt::format("Content-Length: {}\r\n", response.body.size());
-  for (const auto& [name, value] : response.headers) head += fmt::format("{}: {}\r\n", name, value);
+    head += std::format("Content-Length: {}\r\n", response.body.size());
+  for (const auto& [name, value] : response.headers) head += std::format("{}: {}\r\n", name, value);
   return head + "\r\n";
 }
 

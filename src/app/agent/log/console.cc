@@ -1,11 +1,11 @@
 #include "app/agent/log/console.h"
 
-#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <array>
 #include <cstdlib>
+#include <format>
 
 #include "app/text/secrets.h"
 #include "app/text/text.h"
@@ -18,11 +18,11 @@ bool stdout_is_journal() {
   const char* stream = std::getenv("JOURNAL_STREAM");
   struct stat status {};
   return stream != nullptr && fstat(STDOUT_FILENO, &status) == 0 &&
-         fmt::format("{}:{}", status.st_dev, status.st_ino) == stream;
+         std::format("{}:{}", status.st_dev, status.st_ino) == stream;
 }
 
 std::string dropped_lines(std::size_t count) {
-  return fmt::format("==> {} lines were dropped: stdout is not read fast enough\n", count);
+  return std::format("==> {} lines were dropped: stdout is not read fast enough\n", count);
 }
 
 }  // namespace
@@ -46,7 +46,7 @@ void Console::detail(std::string_view text) { out_.write("    " + escaped(text) 
 void Console::log(const Log::Line& line) {
   constexpr std::array priorities{7, 7, 6, 4, 3};
   const std::string text =
-      journal_ ? fmt::format("<{}>[{}] {}\n", priorities.at(static_cast<std::size_t>(line.level)),
+      journal_ ? std::format("<{}>[{}] {}\n", priorities.at(static_cast<std::size_t>(line.level)),
                              level_name(line.level), line.message())
                : "    " + line.text + "\n";
   if (!held_) return out_.write(text);

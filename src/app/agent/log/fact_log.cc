@@ -1,8 +1,8 @@
 #include "app/agent/log/fact_log.h"
 
-#include <fmt/format.h>
-
 #include <asio/post.hpp>
+
+#include <format>
 
 #include "app/text/text.h"
 
@@ -16,9 +16,9 @@ std::string member_message(const Fact& fact) {
   const std::string_view what = event.substr(event.find('-') + 1);
   const bool forced = fact.number("forced") == 1;
   const bool with_ip = forced || (what != "update" && what != "reap");
-  return fmt::format("serf: EventMember{}{}{}: {}{}", upper_case(what.substr(0, 1)), what.substr(1),
+  return std::format("serf: EventMember{}{}{}: {}{}", upper_case(what.substr(0, 1)), what.substr(1),
                      forced ? " (forced)" : "", fact.text("member"),
-                     with_ip ? fmt::format(" {}", fact.text("ip")) : "");
+                     with_ip ? std::format(" {}", fact.text("ip")) : "");
 }
 
 bool is_from_serf(Fact::Id id) { return std::string_view{to_string(id)}.starts_with("serf_"); }
@@ -27,17 +27,17 @@ std::string record_message(const Fact& fact) {
   if (fact.id == Fact::Id::serf_member) return member_message(fact);
   if (fact.id == Fact::Id::serf_rejoined) {
     if (fact.level != Fact::Level::info) return "serf: Failed to re-join any previously known node";
-    return fmt::format("serf: Re-joined to previously known node: {}: {}", fact.text("member"),
+    return std::format("serf: Re-joined to previously known node: {}: {}", fact.text("member"),
                        fact.text("address"));
   }
   if (fact.id == Fact::Id::name_in_use) {
-    return fmt::format(
+    return std::format(
         "agent: The name '{}' is in use at {}. If that member has stopped, this agent joins once "
         "the cluster has declared it dead",
         fact.text("member"), fact.text("address"));
   }
   if (fact.id == Fact::Id::name_released)
-    return fmt::format("agent: The cluster has accepted the name '{}'", fact.text("member"));
+    return std::format("agent: The cluster has accepted the name '{}'", fact.text("member"));
   std::string text = to_string(fact);
   text.erase(0, text.find(' ') + 1);  // the level
   return (is_from_serf(fact.id) ? "serf: " : "memberlist: ") + text;
@@ -74,7 +74,7 @@ void FactLog::on_fact(const Fact& fact) noexcept {
     log_.write(level, message);
     if (listener_) listener_(id, message);
     if (const std::size_t dropped = dropped_.exchange(0))
-      log_.warn(fmt::format("agent: {} lines were dropped", dropped));
+      log_.warn(std::format("agent: {} lines were dropped", dropped));
   });
 }
 

@@ -1,11 +1,11 @@
 #include "app/agent/log/syslog.h"
 
-#include <fmt/format.h>
 #include <sys/socket.h>
 
 #include <algorithm>
 #include <array>
 #include <cerrno>
+#include <format>
 #include <system_error>
 
 #include "app/net/local_socket.h"
@@ -29,7 +29,7 @@ Result<Log::Listener> open_syslog(const Settings& settings) {
   if (found == syslog_facilities.end()) {
     return settings.complaint(
         "syslog_facility",
-        fmt::format(
+        std::format(
             "Syslog setup failed: invalid syslog facility: {}; use a name such as DAEMON or LOCAL0",
             settings.syslog_facility));
   }
@@ -41,14 +41,14 @@ Result<Log::Listener> open_syslog(const Settings& settings) {
   if (!open()) {
     return settings.complaint(
         "syslog_socket",
-        fmt::format("Syslog setup failed: {}: {}; is the daemon running?", settings.syslog_socket,
+        std::format("Syslog setup failed: {}: {}; is the daemon running?", settings.syslog_socket,
                     std::generic_category().message(errno)));
   }
   const auto facility = found - syslog_facilities.begin();
   const auto queue = std::make_shared<OutputQueue>(OutputQueue::reopening(open));
   return Log::Listener{[facility, queue](const Log::Line& line) {
     const int severity = 7 - static_cast<int>(line.level);  // from debug to err
-    queue->write(fmt::format("<{}>{} serf[{}]: {}\n", facility * 8 + severity,
+    queue->write(std::format("<{}>{} serf[{}]: {}\n", facility * 8 + severity,
                              local_time("%b %e %T"), getpid(), line.message()));
   }};
 }

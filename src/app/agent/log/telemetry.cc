@@ -1,10 +1,10 @@
 #include "app/agent/log/telemetry.h"
 
-#include <fmt/format.h>
 #include <sys/socket.h>
 
 #include <algorithm>
 #include <asio/ip/udp.hpp>
+#include <format>
 #include <utility>
 
 #include "app/net/addresses.h"
@@ -58,7 +58,7 @@ void Telemetry::flush() {
   if (sinks_.empty()) return;
   for (const auto& [name, kind, value] : readings()) {
     if (kind == Reading::Kind::gauge) {
-      add_line(fmt::format("{}.{}", host_, name), static_cast<double>(value), "g");
+      add_line(std::format("{}.{}", host_, name), static_cast<double>(value), "g");
     } else if (kind == Reading::Kind::sample) {
       add_line(name, static_cast<double>(value), "ms");
     } else if (std::uint64_t& sent = sent_[name]; value > sent) {
@@ -72,11 +72,11 @@ void Telemetry::dump() {
   const std::string now = local_time("%F %T %z %Z");
   std::string text;
   for (const auto& [name, kind, value] : readings()) {
-    text += fmt::format("[{}][{}] 'serf-agent.{}': {}{}.000\n", now, static_cast<char>(kind),
+    text += std::format("[{}][{}] 'serf-agent.{}': {}{}.000\n", now, static_cast<char>(kind),
                         escaped(name), kind == Reading::Kind::counter ? "Sum: " : "", value);
   }
   for (const auto& [name, runs] : runs_) {
-    text += fmt::format("[{}][S] 'serf-agent.{}': Count: {} Sum: {:.3f}\n", now, escaped(name),
+    text += std::format("[{}][S] 'serf-agent.{}': Count: {} Sum: {:.3f}\n", now, escaped(name),
                         runs.count, runs.milliseconds);
   }
   stderr_.write(std::move(text));
@@ -109,7 +109,7 @@ std::vector<Reading> Telemetry::readings() const {
 void Telemetry::add_line(std::string name, double value, std::string_view unit) {
   std::ranges::replace_if(
       name, [](unsigned char byte) { return byte <= ' ' || byte == ':' || byte == '|'; }, '_');
-  const std::string line = fmt::format("serf-agent.{}:{:f}|{}\n", name, value, unit);
+  const std::string line = std::format("serf-agent.{}:{:f}|{}\n", name, value, unit);
   if (batch_.size() + line.size() > batch_bytes_max) send_batch();
   batch_ += line;
 }

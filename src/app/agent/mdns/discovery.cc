@@ -1,7 +1,6 @@
 #include "app/agent/mdns/discovery.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <netinet/in.h>
 
 #include <algorithm>
@@ -9,6 +8,7 @@
 #include <asio/ip/multicast.hpp>
 #include <asio/ip/v6_only.hpp>
 #include <cerrno>
+#include <format>
 #include <utility>
 
 #include "app/net/addresses.h"
@@ -44,7 +44,7 @@ Result<Interface> mdns_interface_of(const Settings& settings) {
   if (!fits) {
     return settings.complaint(
         "discover",
-        fmt::format("Error starting mDNS listener: the cluster name exceeds {} bytes, or {} "
+        std::format("Error starting mDNS listener: the cluster name exceeds {} bytes, or {} "
                     "between dots",
                     MdnsService::cluster_bytes_max, MdnsService::cluster_part_bytes_max));
   }
@@ -75,7 +75,7 @@ Result<void> MdnsDiscovery::start(const Settings& settings) {
   if (families_.empty()) {
     return settings.complaint(
         "discover",
-        fmt::format(
+        std::format(
             "Error starting mDNS listener: {}; select a multicast interface with -mdns-iface",
             error.message()));
   }
@@ -111,7 +111,7 @@ std::error_code MdnsDiscovery::open(const char* group, unsigned interface) {
     families_.push_back(std::move(family));
     return {};
   } catch (const std::system_error& error) {
-    log_.info(fmt::format("agent.mdns: Not listening on {}: {}", group, error.code().message()));
+    log_.info(std::format("agent.mdns: Not listening on {}: {}", group, error.code().message()));
     return error.code();
   }
 }
@@ -171,7 +171,7 @@ void MdnsDiscovery::send_query(Duration interval) {
 void MdnsDiscovery::join_found() {
   if (stopped_) return;
   const auto done = [this](const Result<JoinReport>& report) {
-    if (report) return log_.info(fmt::format("agent.mdns: Joined {} hosts", report->contacted()));
+    if (report) return log_.info(std::format("agent.mdns: Joined {} hosts", report->contacted()));
     log_.error("agent.mdns: Failed to join: " + to_string(report.error()));
   };
   joiner_.join(std::exchange(found_, {}), joiner_.configured_replay(), done);

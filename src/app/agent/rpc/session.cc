@@ -1,12 +1,11 @@
 #include "app/agent/rpc/session.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 #include <gossipod/async.h>
 #include <gossipod/limits.h>
 
 #include <algorithm>
 #include <asio/post.hpp>
+#include <format>
 #include <utility>
 
 #include "app/agent/rotation_guard.h"
@@ -351,10 +350,10 @@ void Session::refuse(const StateProblem& problem) {
 static std::string omissions(const Serf& node, const Serf::Query& query, bool may_omit_members) {
   if (!node.is_running()) return "The agent stopped before the query had ended";
   if (const auto lost = query.lost(); !lost.empty()) {
-    return fmt::format(
+    return std::format(
         "The response of {} was too large, did not arrive over TCP in time, or was lost "
         "when that member failed or left",
-        fmt::join(lost, ", "));
+        app::join(lost));
   }
   if (!may_omit_members) return {};
   return "Members may not have been asked, because the agent has not joined its cluster or is cut "

@@ -1,9 +1,8 @@
 #include "app/agent/scripts/event_script.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <cctype>
+#include <format>
 #include <map>
 #include <utility>
 
@@ -50,7 +49,7 @@ std::vector<std::string> handler_environment(ScriptVariables added, const serf::
   std::vector<std::string> omitted{"NOTIFY_SOCKET=", "WATCHDOG_USEC=", "WATCHDOG_PID="};
   for (const auto& [name, value] : added) omitted.push_back(name + '=');
   std::vector<std::string> all = environment_without(omitted);
-  for (const auto& [name, value] : added) all.push_back(fmt::format("{}={}", name, value));
+  for (const auto& [name, value] : added) all.push_back(std::format("{}={}", name, value));
   return all;
 }
 
@@ -85,14 +84,14 @@ std::vector<std::string> service_script_environment(std::span<const ServiceChang
   ScriptVariables added{{"SERF_EVENT", std::string{service_event}}};
   std::size_t line = 0;
   for (const ServiceChange& change : changes)
-    added[fmt::format("SERF_SERVICE_TAGS_{}", ++line)] = tag_lines(change.tags());
+    added[std::format("SERF_SERVICE_TAGS_{}", ++line)] = tag_lines(change.tags());
   return handler_environment(std::move(added), self);
 }
 
 std::string service_script_input(std::span<const ServiceChange> changes) {
   std::string input;
   for (const ServiceChange& change : changes) {
-    input += fmt::format("{}\t{}\t{}\t{}\t{}\t{}\n", input_column(change.name),
+    input += std::format("{}\t{}\t{}\t{}\t{}\t{}\n", input_column(change.name),
                          input_column(change.node), change.host(), change.address.port,
                          change.after_name(), change.before_name());
   }
@@ -103,7 +102,7 @@ std::string script_input(const serf::Event& event) {
   std::string input = event.payload;
   if (!input.empty() && !input.ends_with('\n')) input += '\n';
   for (const serf::Member& member : event.members) {
-    input += fmt::format(
+    input += std::format(
         "{}\t{}\t{}\t{}\n", input_column(member.name), ip_to_string(member.endpoint),
         input_column(tag_value(member.tags, "role")), input_column(tags_text(member.tags)));
   }

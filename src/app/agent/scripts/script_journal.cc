@@ -1,13 +1,13 @@
 #include "app/agent/scripts/script_journal.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <filesystem>
+#include <format>
 #include <system_error>
 #include <utility>
 
@@ -32,7 +32,7 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::
   if (stat(path.c_str(), &status) != 0) return DecodedJournal{};
   const auto refusal = [&](const std::string& reason) {
     return Error{Errc::invalid_config, "",
-                 fmt::format("Error reading '{}': {}. Deleting the file discards the events that "
+                 std::format("Error reading '{}': {}. Deleting the file discards the events that "
                              "wait for handlers",
                              path, reason)};
   };
@@ -100,7 +100,7 @@ void ScriptJournal::append(const std::string& records) {
   if (!file_ || stat(path_.c_str(), &named) != 0) return rewrite();
   if (fstat(file_.get(), &opened) == 0 && opened.st_ino != named.st_ino) {
     state_ = State::taken_over;
-    return log_.warn(fmt::format("agent: Another agent has taken over the events in '{}'", path_));
+    return log_.warn(std::format("agent: Another agent has taken over the events in '{}'", path_));
   }
   bytes_ += records.size();
   if (bytes_ > std::max(journal_compacted_from, 2 * rewritten_bytes_)) return rewrite();
@@ -122,7 +122,7 @@ void ScriptJournal::rewrite() {
   if (!file_) return fail(journal_errno());
   bytes_ = rewritten_bytes_ = bytes.size();
   if (std::exchange(state_, State::storing) == State::failing)
-    log_.info(fmt::format("agent: Storing events in '{}' again", path_));
+    log_.info(std::format("agent: Storing events in '{}' again", path_));
 }
 
 void ScriptJournal::sync() {
@@ -136,7 +136,7 @@ void ScriptJournal::fail(const std::string& reason) {
   std::filesystem::resize_file(path_, 0, ignored);
   if (std::exchange(state_, State::failing) == State::failing) return;
   log_.error(
-      fmt::format("agent: Cannot store events in '{}', so a restart can lose or repeat them: {}",
+      std::format("agent: Cannot store events in '{}', so a restart can lose or repeat them: {}",
                   path_, reason));
 }
 

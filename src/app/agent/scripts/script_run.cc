@@ -1,13 +1,13 @@
 #include "app/agent/scripts/script_run.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 #include <gossipod/limits.h>
 
 #include <algorithm>
 #include <asio/posix/stream_descriptor.hpp>
 #include <asio/write.hpp>
 #include <csignal>
+#include <format>
 #include <utility>
 
 #include "app/agent/scripts/event_script.h"
@@ -121,7 +121,7 @@ std::string ScriptRun::spawn(const serf::Member& self) {
 
 void ScriptRun::limit_time(Duration timeout) {
   after(short_timer_, slow_script, [this] {
-    log_.warn(fmt::format("agent: Script '{}' slow, execution exceeding 1s", job_.command));
+    log_.warn(std::format("agent: Script '{}' slow, execution exceeding 1s", job_.command));
   });
   if (timeout == Duration{}) return;
   after(long_timer_, timeout, [this] {
@@ -137,7 +137,7 @@ void ScriptRun::kill() {
   process_->abandon();
   after(long_timer_, kill_grace_period, [this, group = process_->pid()] {
     log_.error(
-        fmt::format("agent: Script '{}' could not be killed; its events wait for process group {}",
+        std::format("agent: Script '{}' could not be killed; its events wait for process group {}",
                     job_.command, group));
   });
 }
@@ -151,7 +151,7 @@ std::optional<Duration> ScriptRun::reap() {
     await_group(process_->pid(), std::chrono::milliseconds{1});
   } else {
     if (exit->number != 0)
-      failure_ = fmt::format("{} {}", exit->signalled ? "signal" : "exit status", exit->number);
+      failure_ = std::format("{} {}", exit->signalled ? "signal" : "exit status", exit->number);
     finish();
   }
   process_.reset();
@@ -210,15 +210,15 @@ std::string ScriptRun::report() {
   const std::string_view tail =
       std::string_view{text}.substr(text.size() - std::min(text.size(), logged_output_max));
   if (!responds && (output_->truncated || tail.size() < text.size())) {
-    log_.warn(fmt::format(
+    log_.warn(std::format(
         "agent: Script '{}' generated too much output, truncated to {} bytes in the log",
         job_.command, tail.size()));
   }
   log_.write(failed && !text.empty() ? Log::Level::warn : Log::Level::debug,
-             fmt::format("agent: Event '{}' script output: {}",
+             std::format("agent: Event '{}' script output: {}",
                          job_.event ? to_string(job_.event->kind) : service_event, trimmed(tail)));
   if (failed) {
-    log_.error(fmt::format("agent: Error invoking script '{}': {}", job_.command, failure_));
+    log_.error(std::format("agent: Error invoking script '{}': {}", job_.command, failure_));
     return {};
   }
   if (!responds) text.clear();

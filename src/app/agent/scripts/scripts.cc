@@ -1,9 +1,8 @@
 #include "app/agent/scripts/scripts.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
+#include <format>
 #include <utility>
 
 #include "app/agent/scripts/script_run.h"
@@ -18,9 +17,9 @@ bool is_expired_query(const ScriptJob& job) {
 }
 
 std::string entry_title(const JournalEntry& entry) {
-  if (!entry.event) return fmt::format("{}:{}", service_event, entry.change.name);
+  if (!entry.event) return std::format("{}:{}", service_event, entry.change.name);
   const std::string kind = to_string(entry.event->kind);
-  return entry.event->members.empty() ? fmt::format("{}:{}", kind, entry.event->name) : kind;
+  return entry.event->members.empty() ? std::format("{}:{}", kind, entry.event->name) : kind;
 }
 
 bool has_new_command(const JournalEntry& entry, const std::vector<std::string>& commands) {
@@ -70,13 +69,13 @@ Result<void> Scripts::open(const Settings& settings) {
   }
   for (const auto& [command, count] : discarded) {
     log_.warn(
-        fmt::format("agent: Script '{}' is no longer configured for {} stored events, "
+        std::format("agent: Script '{}' is no longer configured for {} stored events, "
                     "which are discarded",
                     command, count));
   }
   awaits_start_ = !waiting.empty();
   if (awaits_start_)
-    log_.info(fmt::format("agent: Resuming {} stored handler runs", waiting_runs(waiting)));
+    log_.info(std::format("agent: Resuming {} stored handler runs", waiting_runs(waiting)));
   journal_.open(settings, std::move(waiting));
   return {};
 }
@@ -112,7 +111,7 @@ bool Scripts::take_interrupted(const serf::Event& event) {
            earlier->payload == event.payload;
   });
   if (erased > 0)
-    log_.info(fmt::format("agent: Skipped a replay of the interrupted 'user:{}'", event.name));
+    log_.info(std::format("agent: Skipped a replay of the interrupted 'user:{}'", event.name));
   return erased > 0;
 }
 
@@ -165,7 +164,7 @@ bool Scripts::push_jobs(JournalEntry& entry, bool restored) {
     }
     progress = Progress::finished;
     if (dropped_[command]++ > 0) continue;
-    log_.error(fmt::format("agent: Script '{}' is {} MiB of events behind, dropping new ones",
+    log_.error(std::format("agent: Script '{}' is {} MiB of events behind, dropping new ones",
                            command, ScriptQueue::bytes_max >> 20U));
   }
   return any;
@@ -192,21 +191,21 @@ void Scripts::abandon() {
     log_dropped(command);
     if (stores_events() || journal_.is_taken_over()) continue;
     log_.warn(
-        fmt::format("agent: Script '{}' killed with {} events unfinished; only an agent with "
+        std::format("agent: Script '{}' killed with {} events unfinished; only an agent with "
                     "a writable state folder or snapshot_path keeps them for its next start",
                     command, count));
   }
   if (!stores_events()) return;
   log_interrupted(journal_.entries());
   if (const std::size_t count = waiting_runs(journal_.entries()); count > 0)
-    log_.info(fmt::format("agent: Stored {} handler runs for the next start", count));
+    log_.info(std::format("agent: Stored {} handler runs for the next start", count));
 }
 
 void Scripts::log_interrupted(const JournalEntries& entries) {
   for (const auto& [number, entry] : entries) {
     for (const auto& [command, progress] : entry.handlers) {
       if (progress != Progress::started) continue;
-      log_.warn(fmt::format("agent: Script '{}' was interrupted during '{}', which is not repeated",
+      log_.warn(std::format("agent: Script '{}' was interrupted during '{}', which is not repeated",
                             command, entry_title(entry)));
     }
   }
@@ -214,7 +213,7 @@ void Scripts::log_interrupted(const JournalEntries& entries) {
 
 void Scripts::log_dropped(const std::string& command) {
   if (const auto dropped = dropped_.extract(command))
-    log_.error(fmt::format("agent: Script '{}' missed {} events", command, dropped.mapped()));
+    log_.error(std::format("agent: Script '{}' missed {} events", command, dropped.mapped()));
 }
 
 std::optional<ScriptJob> Scripts::next_job() {
@@ -232,7 +231,7 @@ void Scripts::start_ready() {
     const bool expired = is_expired_query(*job);
     if (expired) {
       log_.warn(
-          fmt::format("agent: Script '{}' skipped a query whose timeout had passed", job->command));
+          std::format("agent: Script '{}' skipped a query whose timeout had passed", job->command));
     }
     if (expired || !journal_.on_start(*job)) {
       queue_.finish(job->command);

@@ -1,14 +1,13 @@
 #include "app/agent/services/drain_keeper.h"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <ctime>
+#include <format>
 #include <utility>
 
 #include "app/agent/services/service_tags.h"
 #include "app/agent/services/service_text.h"
+#include "app/text/text.h"
 
 namespace gossipod::app::agent {
 namespace {
@@ -26,16 +25,16 @@ Error unknown_service(std::string_view target, Definitions own, Definitions tied
   for (const auto& [services, label] : {std::pair{own, "id"}, {tied, "member"}}) {
     for (const ServiceDefinition& service : services) {
       known += (known.empty() ? "it has " : ", ") + service_title(service);
-      if (!service.id.empty()) known += fmt::format(" ({} {})", label, service.id);
+      if (!service.id.empty()) known += std::format(" ({} {})", label, service.id);
     }
   }
   const std::string remedy = untied.empty() ? "To drain the host and its role, omit the service"
-                                            : fmt::format(
+                                            : std::format(
                                                   "These members at its address match, but are not "
                                                   "tied to it with 'gossipod run --agent': {}",
-                                                  fmt::join(untied, ", "));
+                                                  join(untied));
   return {Errc::unknown_member, "",
-          escaped(fmt::format("this agent has no service '{}'; {}. {}",
+          escaped(std::format("this agent has no service '{}'; {}. {}",
                               target.substr(0, shown_bytes_max),
                               known.empty() ? "it defines none" : known, remedy))};
 }
@@ -90,18 +89,18 @@ void DrainKeeper::on_configured(Definitions own) {
   refresh(own, {});
   for (const ServiceDefinition& service : own) {
     if (const Drain* drain = maintenance_.of(service)) {
-      log_.warn(fmt::format("agent: Service '{}' is in maintenance: '{}'", service_title(service),
+      log_.warn(std::format("agent: Service '{}' is in maintenance: '{}'", service_title(service),
                             for_log(drain->reason)));
     }
   }
   if (const Drain* drain = maintenance_.of_host())
-    log_.warn(fmt::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
+    log_.warn(std::format("agent: The host is in maintenance: '{}'", for_log(drain->reason)));
   for (const Drain& drain : maintenance_.drains) {
     const bool has_member = std::ranges::any_of(maintenance_.instances, [&](const Drain& each) {
       return each.tied && each.service == drain.service;
     });
     if (drain.matches_any(own) || !drain.member.empty() || (drain.tied && has_member)) continue;
-    log_.warn(fmt::format("agent: The drain of '{}' matches no service in the configuration",
+    log_.warn(std::format("agent: The drain of '{}' matches no service in the configuration",
                           service_title({.name = drain.service, .port = drain.port.value_or(0)})));
   }
 }
@@ -110,7 +109,7 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   constexpr std::size_t reason_bytes_max = 1024;
   if (change.enable && change.reason.size() > reason_bytes_max) {
     return Error{Errc::too_large, "",
-                 fmt::format("the reason is longer than {} bytes", reason_bytes_max)};
+                 std::format("the reason is longer than {} bytes", reason_bytes_max)};
   }
   const auto members = neighbours_.tied(node_.members());
   const auto tied = neighbours_.services(members);
@@ -123,7 +122,7 @@ Result<void> DrainKeeper::change(const rpc::MaintenanceChange& change, Definitio
   maintenance_ = *std::move(next);
   for (const serf::Member& member : members) server_.notify(member.name);
   log_.info(
-      fmt::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
+      std::format("agent: Maintenance {} for {}{}", change.enable ? "enabled" : "disabled",
                   change.service.empty() ? "the host" : "service '" + for_log(change.service) + "'",
                   change.reason.empty() ? "" : ": '" + for_log(change.reason) + "'"));
   return {};

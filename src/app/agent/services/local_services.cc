@@ -1,11 +1,11 @@
 #include "app/agent/services/local_services.h"
 
 #include <fcntl.h>
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <asio/steady_timer.hpp>
 #include <chrono>
+#include <format>
 #include <optional>
 #include <utility>
 
@@ -102,7 +102,7 @@ std::unique_ptr<LocalServices::Check> LocalServices::start_check(
                         title = service_title(instance->definition)](ServiceHealth health,
                                                                      const CheckResult& result) {
                          if (!result.warning.empty()) {
-                           log_.warn(fmt::format("agent: Service '{}': check '{}': {}", title,
+                           log_.warn(std::format("agent: Service '{}': check '{}': {}", title,
                                                  for_log(state.named.name), result.warning));
                          }
                          state.on_result(health, result);
@@ -126,7 +126,7 @@ bool LocalServices::update_health(const std::shared_ptr<Instance>& instance) {
   } else if (health != ServiceHealth::failing) {
     if (std::exchange(instance->held, true)) return false;
     const auto wait = instance->damper.hold_until() - now;
-    log_.warn(fmt::format("agent: Service '{}' is flapping, and stays unlisted for {} s", title,
+    log_.warn(std::format("agent: Service '{}' is flapping, and stays unlisted for {} s", title,
                           std::chrono::ceil<std::chrono::seconds>(wait).count()));
     call_after(instance->hold_timer, wait,
                [this, weak = std::weak_ptr{instance}] { on_health(weak.lock()); });
@@ -136,9 +136,9 @@ bool LocalServices::update_health(const std::shared_ptr<Instance>& instance) {
   if (instance->health == ServiceHealth::passing) instance->damper.on_failure(now);
   instance->health = health;
   if (worst == nullptr) {
-    log_.info(fmt::format("agent: Service '{}' is passing", title));
+    log_.info(std::format("agent: Service '{}' is passing", title));
   } else {
-    log_.warn(fmt::format("agent: Service '{}' is {}: check '{}': {}", title, health_name(health),
+    log_.warn(std::format("agent: Service '{}' is {}: check '{}': {}", title, health_name(health),
                           for_log(worst->named.name), for_log(worst->output)));
   }
   return true;

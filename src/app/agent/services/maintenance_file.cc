@@ -1,10 +1,10 @@
 #include "app/agent/services/maintenance_file.h"
 
-#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <cerrno>
+#include <format>
 #include <utility>
 
 #include "app/agent/config/default_paths.h"
@@ -108,7 +108,7 @@ Result<void> MaintenanceFile::write(const Maintenance& maintenance) const {
   if (path_ == unsaved_maintenance) return {};
   const auto refusal = [](const std::string& cause) {
     return Error{Errc::system, "",
-                 fmt::format("nothing was changed, because the state cannot be stored: {}. Set "
+                 std::format("nothing was changed, because the state cannot be stored: {}. Set "
                              "maintenance_file to a writable file, or to {} to keep it in memory",
                              cause, unsaved_maintenance)};
   };

@@ -1,8 +1,8 @@
 #include "app/agent/services/service_tags.h"
 
-#include <fmt/format.h>
 #include <gossipod/limits.h>
 
+#include <format>
 #include <utility>
 
 #include "app/agent/tag_keeper.h"
@@ -38,7 +38,7 @@ Result<void> check_services_fit(Definitions services, const Maintenance& mainten
   if (longest_services_tag(services, maintenance).empty()) return {};
   if (!services.empty() && tags.contains(services_tag)) {
     return Error{Errc::invalid_config, "",
-                 fmt::format("The tag '{}' is reserved while services are defined; remove it",
+                 std::format("The tag '{}' is reserved while services are defined; remove it",
                              services_tag)};
   }
   if (protocol < first_protocol_with_tags) {
@@ -53,14 +53,14 @@ Result<void> check_services_fit(Definitions services, const Maintenance& mainten
   if (fit(services.size())) return {};
   if (services.empty()) {
     return Error{Errc::too_large, "",
-                 fmt::format("The tags leave no room for the maintenance state within {} bytes; "
+                 std::format("The tags leave no room for the maintenance state within {} bytes; "
                              "remove or shorten a tag",
                              limits::metadata_bytes_max)};
   }
   std::size_t count = 0;
   while (fit(count + 1)) ++count;
   return Error{Errc::too_large, "",
-               fmt::format("Services and tags exceed the limit of {} bytes: only {} of {} services "
+               std::format("Services and tags exceed the limit of {} bytes: only {} of {} services "
                            "fit, and '{}' ({}) is the first that does not. Remove services or "
                            "tags, or shorten their names",
                            limits::metadata_bytes_max, count, services.size(), services[count].name,

@@ -1,8 +1,7 @@
 // How the agent's own services and drains appear in the log and in JSON.
 #pragma once
 
-#include <fmt/format.h>
-
+#include <format>
 #include <string>
 #include <string_view>
 
@@ -14,7 +13,7 @@
 namespace gossipod::app::agent {
 
 [[nodiscard]] inline std::string service_title(const ServiceDefinition& service) {
-  return service.port == 0 ? service.name : fmt::format("{}:{}", service.name, service.port);
+  return service.port == 0 ? service.name : std::format("{}:{}", service.name, service.port);
 }
 
 [[nodiscard]] inline std::string for_log(std::string_view text) {

@@ -1,8 +1,9 @@
 // A responder with members, and no sockets.
 #pragma once
 
-#include <fmt/format.h>
 #include <gtest/gtest.h>
+
+#include <format>
 
 #include "app/agent/dns/responder.h"
 #include "app/agent/mdns/dns_message.h"
@@ -24,7 +25,7 @@ inline std::string summary(std::string_view response) {
   if (response.empty()) return "nothing";
   const auto word = [&](std::size_t index) { return DnsReader{response, 2 * index}.number(2); };
   constexpr std::array codes{"NOERROR", "FORMERR", "SERVFAIL", "NXDOMAIN", "NOTIMP", "REFUSED"};
-  return fmt::format("{}{} {}/{}/{}", codes.at(word(1) & 15), word(1) & 0x200 ? " tc" : "", word(3),
+  return std::format("{}{} {}/{}/{}", codes.at(word(1) & 15), word(1) & 0x200 ? " tc" : "", word(3),
                      word(4), word(5));
 }
 
@@ -39,7 +40,7 @@ struct DnsFixture : testing::Test {
   }
   void put_many(int count) {
     for (int i = 0; i < count; ++i)
-      put(fmt::format("web-{:04}", i), fmt::format("10.1.{}.{}", i / 256, i % 256));
+      put(std::format("web-{:04}", i), std::format("10.1.{}.{}", i / 256, i % 256));
   }
   std::string send(std::string_view packet) { return responder.respond(packet, client, {}); }
   std::string ask(const std::string& name, DnsType type = DnsType::a, std::size_t edns_size = 0) {

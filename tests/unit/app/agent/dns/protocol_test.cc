@@ -1,4 +1,6 @@
 // The encoding and size of responses, and packets that get no response.
+#include <format>
+
 #include "fixture.h"
 
 namespace gossipod::app::agent::dns {
@@ -114,7 +116,7 @@ TEST_F(DnsProtocol, QueriesAreCountedByTypeAndCode) {
   ask("x", DnsType::srv);
   std::string counted;
   responder.counters().for_each([&](auto type, auto rcode, std::uint64_t count) {
-    if (count > 0) counted += fmt::format("{} {} {}; ", type, rcode, count);
+    if (count > 0) counted += std::format("{} {} {}; ", type, rcode, count);
   });
   EXPECT_EQ(counted, "A NOERROR 2; SRV SERVFAIL 1; other NXDOMAIN 1; other FORMERR 1; ");
 }

@@ -1,3 +1,5 @@
+#include <format>
+
 #include "fixture.h"
 
 namespace gossipod::app::agent::dns {
@@ -44,7 +46,7 @@ TEST_F(DnsRate, TheLeastRecentlySeenNetworkIsEvicted) {
   use_up("192.168.0.1");
   use_up("192.168.1.1");
   EXPECT_EQ(admit("192.168.0.1"), Verdict::truncate);
-  for (int i = 0; i < 4095; ++i) admit(fmt::format("10.{}.{}.1", i / 256, i % 256));
+  for (int i = 0; i < 4095; ++i) admit(std::format("10.{}.{}.1", i / 256, i % 256));
   EXPECT_EQ(admit("192.168.0.1"), Verdict::drop);
   EXPECT_EQ(admit("192.168.1.1"), Verdict::answer);
 }

@@ -4,6 +4,7 @@
 #include <gossipod/bytes.h>
 
 #include <algorithm>
+#include <format>
 #include <random>
 
 #include "fixture.h"
@@ -38,7 +39,7 @@ Texts services(const std::string& response) {
   parse_with(ares_parse_srv_reply, response, &first);
   Texts found;
   for (const auto* each = first; each; each = each->next)
-    found.insert(fmt::format("{}:{}", each->host, each->port));
+    found.insert(std::format("{}:{}", each->host, each->port));
   ares_free_data(first);
   return found;
 }
@@ -74,9 +75,9 @@ TEST_F(DnsZone, AnswersFollowEveryChange) {
   std::mt19937 random{7};
   for (int step = 0; step < 2000; ++step) {
     const auto number = random() % 6;
-    const std::string name = fmt::format("{}{}", random() % 2 ? 'm' : 'M', number);
+    const std::string name = std::format("{}{}", random() % 2 ? 'm' : 'M', number);
     const char* role = random() % 3 ? "web" : "db";
-    put(name, fmt::format("10.0.0.{}", random() % 20), {{"role", role}});
+    put(name, std::format("10.0.0.{}", random() % 20), {{"role", role}});
     MemberRecord changed = *directory.find(name);
     changed.state = static_cast<MemberState>(random() % 4);
     changed.leaving = random() % 8 == 0;
