@@ -1,5 +1,4 @@
 # Whole small programs, each against the library as users get it.
-include(CheckCXXSourceCompiles)
 add_custom_target(examples)
 
 function(gossipod_example source)
@@ -15,8 +14,6 @@ function(gossipod_c_example source)
   cmake_path(GET source STEM name)
   add_executable(example_${name} ${source})
   target_link_libraries(example_${name} PRIVATE gossipod_capi)
-  set_target_properties(example_${name} PROPERTIES
-    C_STANDARD 99 C_STANDARD_REQUIRED ON C_EXTENSIONS OFF)
   gossipod_shown(${name})
 endfunction()
 
@@ -62,16 +59,5 @@ set_target_properties(example_cache PROPERTIES UNITY_BUILD OFF)
 gossipod_shown(cache)
 
 if(GOSSIPOD_WITH_ASIO)
-  set(CMAKE_REQUIRED_FLAGS -std=c++20)
-  set(CMAKE_REQUIRED_INCLUDES ${GOSSIPOD_ASIO_INCLUDE})
-  check_cxx_source_compiles("
-    #define ASIO_STANDALONE
-    #include <asio/detail/config.hpp>
-    #if !defined(ASIO_HAS_CO_AWAIT)
-    #error no coroutines
-    #endif
-    int main() {}" GOSSIPOD_ASIO_COROUTINES)  # clang 14 with libstdc++ has none
-  if(GOSSIPOD_ASIO_COROUTINES)
-    gossipod_example(coroutine.cc)
-  endif()
+  gossipod_example(coroutine.cc)
 endif()

@@ -1,8 +1,5 @@
 // coroutine: two members on the application's own io_context: one thread, no callback, and every
 // call that waits is co_await'ed. What stands in the way is an outcome, never an exception of ours.
-//
-// g++ 12 destroys some temporaries of an expression with co_await twice: so arguments and results
-// have names here.
 #include <gossipod/asio.h>
 #include <gossipod/gossipod.h>
 
@@ -52,23 +49,23 @@ asio::awaitable<Result<void>> visit(AsioGossipod node, std::string seed) {
   co_return co_await node.async_leave(use_awaitable, 10s);
 }
 
-Result<Gossipod> start(const char* name, const gossipod::Parts& parts) {
+Result<Gossipod> start(const char* name, const gossipod::Components& components) {
   const auto config = gossipod::ConfigBuilder{}
                           .with_name(name)
                           .with_port(0)
                           .with_network_type(gossipod::NetworkType::local)
                           .build();
   if (!config) return config.error();
-  return Gossipod::start(*config, parts);
+  return Gossipod::start(*config, components);
 }
 
 int main() {
   asio::io_context context{1};
-  gossipod::Parts parts;
-  parts.loop = std::make_shared<gossipod::AsioLoop>(context);  // both nodes live on it
-  auto anna = start("anna", parts);
+  gossipod::Components components;
+  components.loop = std::make_shared<gossipod::AsioLoop>(context);  // both nodes live on it
+  auto anna = start("anna", components);
   if (!anna) return gossipod::report(anna.error());
-  auto bert = start("bert", parts);
+  auto bert = start("bert", components);
   if (!bert) return gossipod::report(bert.error());
 
   const AsioGossipod anna_async{*anna, context.get_executor()};

@@ -90,24 +90,24 @@ class Display final : public gossipod::EventHandler {
   int heard_ = 0;
 };
 
-Result<Gossipod> start(std::string_view name, gossipod::Parts parts) {
+Result<Gossipod> start(std::string_view name, gossipod::Components components) {
   const auto config = gossipod::ConfigBuilder{}
                           .with_name(name)
                           .with_port(0)
                           .with_network_type(gossipod::NetworkType::local)
                           .build();
   if (!config) return config.error();
-  return Gossipod::start(*config, std::move(parts));
+  return Gossipod::start(*config, std::move(components));
 }
 
 int main() {
-  gossipod::Parts of_sensor;
+  gossipod::Components of_sensor;
   of_sensor.user_broadcasts = std::make_shared<NewestOnly>(3);
   auto sensor = start("sensor", of_sensor);
   if (!sensor) return gossipod::report(sensor.error());
 
   const auto display = std::make_shared<Display>();
-  gossipod::Parts of_display;
+  gossipod::Components of_display;
   of_display.handler = display;
   auto wall = start("wall", of_display);
   if (!wall) return gossipod::report(wall.error());

@@ -217,9 +217,9 @@ int main() {
     const auto address = "10.0.0." + std::to_string(nodes.size() + 1) + ":7946";  // of nobody
     const auto config = gossipod::ConfigBuilder{}.with_name(name).with_bind(address).build();
     if (!config) return gossipod::report(config.error());
-    gossipod::Parts parts;
-    parts.link_factory = memory_links(network);
-    auto node = host->start(*config, parts);
+    gossipod::Components components;
+    components.link_factory = memory_links(network);
+    auto node = host->start(*config, components);
     if (!node) return gossipod::report(node.error());
     nodes.push_back(*std::move(node));
   }

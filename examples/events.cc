@@ -47,7 +47,7 @@ class Chronicler final : public gossipod::EventHandler {
   std::promise<void> somebody_left;
 };
 
-gossipod::Result<Gossipod> start(std::string_view name, gossipod::Parts parts = {}) {
+gossipod::Result<Gossipod> start(std::string_view name, gossipod::Components components = {}) {
   // Shorter than any network type says: a demonstration should not take long.
   const auto config = gossipod::ConfigBuilder{}
                           .with_name(name)
@@ -60,7 +60,7 @@ gossipod::Result<Gossipod> start(std::string_view name, gossipod::Parts parts = 
                           .with_retransmit_multiplier(4)
                           .build();
   if (!config) return config.error();
-  return Gossipod::start(*config, std::move(parts));
+  return Gossipod::start(*config, std::move(components));
 }
 
 bool is(const gossipod::Members& members, std::string_view name, MemberState state) {
@@ -69,10 +69,10 @@ bool is(const gossipod::Members& members, std::string_view name, MemberState sta
 }
 
 int main() {
-  gossipod::Parts parts;
+  gossipod::Components components;
   const auto chronicler = std::make_shared<Chronicler>();
-  parts.handler = chronicler;
-  auto anna = start("anna", parts);
+  components.handler = chronicler;
+  auto anna = start("anna", components);
   if (!anna) return gossipod::report(anna.error());
   auto bert = start("bert");
   if (!bert) return gossipod::report(bert.error());

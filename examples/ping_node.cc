@@ -40,9 +40,9 @@ int main(int count, char** arguments) {
   if (!flags) return 2;
   const sigset_t signals = block_signals();
 
-  gossipod::Parts parts;
-  parts.handler = std::make_shared<Game>();
-  auto node = start(*flags, parts);
+  gossipod::Components components;
+  components.handler = std::make_shared<Game>();
+  auto node = start(*flags, components);
   if (!node) return gossipod::report(node.error());
 
   std::uint64_t sent = 0;

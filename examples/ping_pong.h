@@ -82,7 +82,8 @@ inline sigset_t block_signals() {
   return signals;
 }
 
-inline gossipod::Result<gossipod::Gossipod> start(const Flags& flags, gossipod::Parts parts) {
+inline gossipod::Result<gossipod::Gossipod> start(const Flags& flags,
+                                                  gossipod::Components components) {
   gossipod::ConfigBuilder builder;
   builder.with_name(flags.name).with_addr(flags.ip).with_port(flags.port);
   builder.with_network_type(gossipod::NetworkType::local);
@@ -90,7 +91,7 @@ inline gossipod::Result<gossipod::Gossipod> start(const Flags& flags, gossipod::
   if (key != nullptr && *key != '\0') builder.with_key(key);
   const auto config = builder.build();
   if (!config) return config.error();
-  auto node = gossipod::Gossipod::start(*config, std::move(parts));
+  auto node = gossipod::Gossipod::start(*config, std::move(components));
   if (!node) return node.error();
   std::printf("%s is at %s\n", flags.name.c_str(), to_string(node->local_endpoint()).c_str());
   if (flags.join_addr.empty()) return node;

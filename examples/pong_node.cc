@@ -48,9 +48,9 @@ int main(int count, char** arguments) {
   const sigset_t signals = block_signals();
 
   const auto player = std::make_shared<Player>();
-  gossipod::Parts parts;
-  parts.handler = player;
-  auto node = start(*flags, parts);
+  gossipod::Components components;
+  components.handler = player;
+  auto node = start(*flags, components);
   if (!node) return gossipod::report(node.error());
   player->play_on(&*node);
 

@@ -38,9 +38,9 @@ int main(int count, char** arguments) {
   if (key != nullptr && *key != '\0') builder.with_key(key);
   const auto config = builder.build();
   if (!config) return gossipod::report(config.error());
-  gossipod::Parts parts;
-  parts.handler = std::make_shared<Printer>();
-  auto node = gossipod::Gossipod::start(*config, parts);
+  gossipod::Components components;
+  components.handler = std::make_shared<Printer>();
+  auto node = gossipod::Gossipod::start(*config, components);
   if (!node) return gossipod::report(node.error());
 
   const std::vector<std::string> seeds(arguments + 3, arguments + count);

@@ -37,9 +37,6 @@ class ForwardingSink : public Sink {
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
     next_.on_stream_closed(now, stream, why);
   }
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override {
-    next_.on_stream_failed(now, stream, why);
-  }
   void on_turn(TimePoint now, bool drained) noexcept override { next_.on_turn(now, drained); }
   [[nodiscard]] TimePoint next_deadline() const noexcept override { return next_.next_deadline(); }
 

@@ -126,12 +126,6 @@ void Valve::on_stream_refused(TimePoint now, StreamId stream) noexcept {
   enqueue(stream, [this, stream](TimePoint then) { sink().on_stream_refused(then, stream); });
 }
 
-void Valve::on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
-  if (!shut_) return sink().on_stream_failed(now, stream, why);
-  enqueue(stream,
-          [this, stream, why](TimePoint then) { sink().on_stream_failed(then, stream, why); });
-}
-
 void Valve::on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept {
   if (!shut_) return sink().on_stream_closed(now, stream, why);
   std::optional<Error> error;

@@ -59,7 +59,6 @@ class Valve final : public runtime::LinkDecorator {
   void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override;
   void on_stream_refused(TimePoint now, StreamId stream) noexcept override;
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override;
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override;
   void on_turn(TimePoint now, bool drained) noexcept override {
     if (frozen_) return;
     sink().on_turn(now, drained || shut_);

@@ -17,7 +17,6 @@ import re
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from os.path import commonprefix
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
@@ -41,7 +40,8 @@ UNLISTED = {
     "Packet overhead", "versions_bytes",
 }
 # The manual's terms for those of the headers.
-TERMS = {"`with_bonds`": "`watch_connections`", "idle connections (bonds)": "watch connections"}
+TERMS = {"`with_watch_connections`": "`watch_connections`",
+         "idle connections (bonds)": "watch connections"}
 
 
 class Trouble(Exception):
@@ -163,8 +163,9 @@ def strip_common_prefixes(rows: list[list[str]]) -> list[list[str]]:
     """Removes a prefix, such as "dropped: ", that all cells of a column share."""
     columns = []
     for column in zip(*rows, strict=True):
-        same, colon, _ = commonprefix(column).partition(": ")
-        columns.append([text.removeprefix(same + colon) if colon else text for text in column])
+        same, colon, _ = column[0].partition(": ")
+        shared = colon and all(text.startswith(same + colon) for text in column)
+        columns.append([text.removeprefix(same + colon) if shared else text for text in column])
     return [list(row) for row in zip(*columns, strict=True)]
 
 

@@ -30,7 +30,7 @@ def values(row: Row) -> str:
 
 def front_end_notes(row: Row) -> str:
     """Lists the front ends that lack the option, or that use another name."""
-    notes = "" if row["standard_name"] == row["name"] else f" Also `{row['name']}`."
+    notes = ""
     for title, spelling, prefix, usual in (
             ("`node` and `run`", row["node"], "--", row["name"].replace("_", "-")),
             ("the agent", row["agent"], "", row["name"])):
@@ -45,7 +45,7 @@ def library_tables(rows: list[Row]) -> str:
     return "\n".join(
         f"### {title}\n\n" + table(
             ["Option", "Default", "Values", "Description"],
-            [[f"`{row['standard_name']}`", row["default"], values(row),
+            [[f"`{row['name']}`", row["default"], values(row),
               f"{row['help']}.{front_end_notes(row)}"] for row in group])
         for title, group in grouped(rows).items())
 
@@ -73,9 +73,7 @@ def python_type(row: Row) -> str:
 def python_fields(rows: list[Row]) -> str:
     offered = [row for row in rows if row["name"] not in PYTHON_ARGUMENTS]
     return "\n".join(
-        f"    # {title}\n" + "".join(
-            f"    {name}: {python_type(row)}\n"
-            for row in group for name in dict.fromkeys([row["standard_name"], row["name"]]))
+        f"    # {title}\n" + "".join(f"    {row['name']}: {python_type(row)}\n" for row in group)
         for title, group in grouped(offered).items())
 
 

@@ -54,7 +54,7 @@ class CTransport final : public Transport {
     set("name", name);
     set("addr", "127.0.0.1");
     set("port", "0");
-    set("body", options_.body() == Body::asio ? "asio" : "io_uring");
+    set("io_backend", options_.body() == Body::asio ? "asio" : "io_uring");
     set("broadcast_bandwidth", std::to_string(raised_bandwidth));
     if (options_.count("keys", 0) > 0) set("key", "000102030405060708090a0b0c0d0e0f");
     gossipod_handlers handlers{};

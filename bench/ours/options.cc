@@ -85,10 +85,10 @@ Body Options::body() const {
 
 ConfigBuilder Options::config(std::string_view name) const {
   ConfigBuilder builder;
-  builder.with_name(name).with_addr("127.0.0.1").with_port(0).with_body(body());
+  builder.with_name(name).with_addr("127.0.0.1").with_port(0).with_io_backend(body());
   if (given("push-pull")) builder.with_push_pull_interval(seconds("push-pull", 0));
   if (count("keys", 0) > 0) builder.with_key("000102030405060708090a0b0c0d0e0f");
-  if (given("bonds")) builder.with_bonds(static_cast<std::uint32_t>(count("bonds", 0)));
+  if (given("bonds")) builder.with_watch_connections(static_cast<std::uint32_t>(count("bonds", 0)));
   if (count("compress", 1) == 0) builder.with_compression(false);
   if (count("wan", 0) > 0) builder.with_network_type(NetworkType::wan);
   if (given("tls")) use_tls(builder, text("tls", ""));

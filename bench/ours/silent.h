@@ -8,7 +8,7 @@ namespace gossipod::bench {
 class Silent final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::error; }
-  void on_fact(const Fact& /*fact*/) noexcept override {}
+  void on_log_record(const Fact& /*fact*/) noexcept override {}
 };
 
 }  // namespace gossipod::bench

@@ -1,6 +1,6 @@
 # A sharded cache. Copy this folder to start a project of your own. It uses an installed gossipod,
 # or fetches one if you pass -DGOSSIPOD_REPOSITORY=<URL or path of a clone>.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(cache LANGUAGES CXX)
 
 if(GOSSIPOD_REPOSITORY)

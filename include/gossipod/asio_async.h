@@ -15,9 +15,6 @@
 // and the operation may still complete. The same by time: `longest`, and `timed_out`; the default
 // is to wait as long as it takes.
 //
-// With g++ 12 give names to arguments and results, as above: in an expression with co_await it
-// destroys some temporaries twice. clang 14 has no coroutines for Asio; all other tokens do work.
-//
 // Threads: as for Asio's own objects: the calls may be made on any thread, but a cancellation must
 // be emitted on the handler's executor. Ownership: borrows the node for each call only; what is
 // passed in is copied.

@@ -230,7 +230,7 @@ GOSSIPOD_EXPORT gossipod_status gossipod_config_add_key(gossipod_config* config,
 GOSSIPOD_EXPORT gossipod_status gossipod_config_check(const gossipod_config* config,
                                                       gossipod_error* error);
 // Returns the name of the option at `index`, or NULL past the end. If `kind` is not NULL, it
-// receives "text", "number", "flag", "time" or "choice". The aliases follow the original names.
+// receives "text", "number", "flag", "time" or "choice".
 GOSSIPOD_EXPORT const char* gossipod_config_option(size_t index, const char** kind);
 
 // --- A node

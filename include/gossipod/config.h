@@ -257,7 +257,7 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_suspicion_multiplier(std::uint32_t multiplier);
   ConfigBuilder& with_suspicion_max_multiplier(std::uint32_t multiplier);
   ConfigBuilder& with_buddy_system(bool on);
-  ConfigBuilder& with_last_calls(bool on);
+  ConfigBuilder& with_final_probes(bool on);   // Config::last_calls
   ConfigBuilder& with_lha_probe(bool on);      // false: health_max_multiplier 1
   ConfigBuilder& with_lha_suspicion(bool on);  // false: suspicion_max_multiplier 1
   ConfigBuilder& with_probe_order(ProbeOrder order);
@@ -268,11 +268,11 @@ class GOSSIPOD_EXPORT ConfigBuilder {
 
   ConfigBuilder& with_adaptive_ack_timeout(bool on);
   ConfigBuilder& with_early_verdict(bool on);
-  ConfigBuilder& with_private_checks(bool on);
-  ConfigBuilder& with_self_doubt(bool on);
+  ConfigBuilder& with_confirmation_probes(bool on);  // Config::private_checks
+  ConfigBuilder& with_isolation_detection(bool on);  // Config::self_doubt
   ConfigBuilder& with_refusals(bool on);
   ConfigBuilder& with_refused_timeout(Duration timeout);
-  ConfigBuilder& with_bonds(std::uint32_t streams);
+  ConfigBuilder& with_watch_connections(std::uint32_t connections);  // Config::bonds
   ConfigBuilder& with_witness_timeout(Duration timeout);
   ConfigBuilder& with_verification(bool on);
   ConfigBuilder& with_staggered_probes(bool on);
@@ -321,18 +321,11 @@ class GOSSIPOD_EXPORT ConfigBuilder {
   ConfigBuilder& with_tls_crl_file(std::string_view path);
   ConfigBuilder& with_tls_server_name(std::string_view name);
 
-  ConfigBuilder& with_body(Body body);
+  ConfigBuilder& with_io_backend(IoBackend backend);  // Config::body
   ConfigBuilder& with_members_max(std::uint32_t members);
   ConfigBuilder& with_members_per_source_max(std::uint32_t members);
   ConfigBuilder& with_event_queue_bytes(std::size_t bytes);
   ConfigBuilder& with_socket_buffer_bytes(std::size_t bytes);
-
-  // Standard names for some of the options above. Config and Error::field use the original names.
-  ConfigBuilder& with_io_backend(IoBackend backend);                 // body
-  ConfigBuilder& with_watch_connections(std::uint32_t connections);  // bonds
-  ConfigBuilder& with_final_probes(bool on);                         // last_calls
-  ConfigBuilder& with_confirmation_probes(bool on);                  // private_checks
-  ConfigBuilder& with_isolation_detection(bool on);                  // self_doubt
 
   // invalid_config: the first field that makes no sense, its value, and why.
   [[nodiscard]] Result<Config> build() const;
@@ -354,17 +347,17 @@ class GOSSIPOD_EXPORT ConfigBuilder {
         reconnect_interval, reconnect_timeout, join_retry, refused_timeout, witness_timeout;
     std::optional<std::uint32_t> indirect_checks, health_max_multiplier, suspicion_multiplier,
         suspicion_max_multiplier, retransmit_multiplier, gossip_nodes, members_max,
-        members_per_source_max, bonds, broadcast_bandwidth;
+        members_per_source_max, watch_connections, broadcast_bandwidth;
     std::optional<ProbeOrder> probe_order;
     std::optional<OwnDeath> on_own_death;
-    std::optional<Body> body;
+    std::optional<Body> io_backend;
     std::vector<std::string> allowed;
-    std::optional<bool> stream_fallback, buddy_system, last_calls, lha_probe, lha_suspicion,
+    std::optional<bool> stream_fallback, buddy_system, final_probes, lha_probe, lha_suspicion,
         eager_gossip, relay_broadcasts, drain_before_judging, excuse_late_turns,
         incarnation_from_clock, skip_inbound_label_check, compression, verify_incoming,
         verify_outgoing, filter_sources, refuse_encryption_v0, answer_members_only,
-        adaptive_ack_timeout, early_verdict, private_checks, self_doubt, refusals, verification,
-        staggered_probes, flap_damping, memberlist_detector, state;
+        adaptive_ack_timeout, early_verdict, confirmation_probes, isolation_detection, refusals,
+        verification, staggered_probes, flap_damping, memberlist_detector, state;
     std::optional<std::size_t> packet_bytes, event_queue_bytes, socket_buffer_bytes, state_bytes;
     std::optional<std::uint64_t> state_generation;
     // As given, so that the first stays the first; build() decodes the texts.

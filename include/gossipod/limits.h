@@ -82,7 +82,7 @@ inline constexpr std::size_t streams_written_max = 256 << 20;
 // bytes: unread output on inbound connections per IP address. If exceeded:
 // `stream_drop_source_bytes`.
 inline constexpr std::size_t streams_written_per_source_max = 128 << 20;
-// streams: outbound idle connections (`with_bonds`). If exceeded: `invalid_config`.
+// streams: outbound idle connections (`with_watch_connections`). If exceeded: `invalid_config`.
 inline constexpr std::uint32_t bonds_most = 8;
 // streams: inbound idle connections (bonds). If exceeded: the new connection is closed, and the
 // peer tries another member.

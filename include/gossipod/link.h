@@ -86,17 +86,9 @@ class Sink {
   virtual void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept = 0;
   // Its host is there, and nobody listens at that port: on_stream_closed follows.
   virtual void on_stream_refused(TimePoint /*now*/, StreamId /*stream*/) noexcept {}
-  // Both directions are done, or it broke.
+  // Both directions are done, or it broke. For Errc::connection_failed and Errc::busy, the built-in
+  // links put the peer's address in `why->field` and the cause in `why->detail`.
   virtual void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept = 0;
-  // A link may call this wherever this file says that on_stream_closed reports an error, and the
-  // built-in links do. For Errc::connection_failed and Errc::busy, `why` has the peer's address in
-  // `field` and only the cause in `detail`. The default joins both in `detail` and calls
-  // on_stream_closed. A node's own sink keeps them apart, so a sink that wraps it should pass this
-  // call on unchanged; otherwise a failed join's message has the address twice.
-  virtual void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
-    const Error joined{why.code, {}, to_string(why)};
-    on_stream_closed(now, stream, &joined);
-  }
 
   virtual void on_trouble(Trouble, std::uint64_t /*times*/) noexcept {}
   // Somebody waits to be accepted, and the process has no descriptor left for that.

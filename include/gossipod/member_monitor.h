@@ -55,7 +55,7 @@ class GOSSIPOD_EXPORT MemberMonitor final : public Observer {
   [[nodiscard]] const Histogram& suspicions_dead() const { return suspicions_dead_; }
 
   [[nodiscard]] Fact::Level level() const noexcept override;
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
 
  private:
   struct Row {

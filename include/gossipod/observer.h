@@ -95,7 +95,8 @@ struct Fact {
     // warning: member (the last one that answered, if known), silence (always 1). No member has
     // answered for four probing intervals: this node is isolated, or all others have failed.
     isolated = 27,
-    // warning: why. The node temporarily keeps no idle TCP connections (`with_bonds`). Crashes are
+    // warning: why. The node temporarily keeps no idle TCP connections (`with_watch_connections`).
+    // Crashes are
     // then detected after 5 to 6 s.
     no_bonds = 28,
     // warning: member, remedy. Logged once if the member runs Serf but this node is a plain
@@ -184,9 +185,7 @@ class Observer {
   virtual ~Observer() = default;
   // Facts below this level are not even put together.
   [[nodiscard]] virtual Fact::Level level() const noexcept { return Fact::Level::warning; }
-  // Override one of these two to receive the log records.
-  virtual void on_fact(const Fact& fact) noexcept { on_log_record(fact); }
-  virtual void on_log_record(const LogRecord& /*record*/) noexcept {}
+  virtual void on_log_record(const LogRecord& record) noexcept = 0;
 };
 
 // The default: a line on stderr for each warning and error.
@@ -194,7 +193,7 @@ class GOSSIPOD_EXPORT StderrObserver final : public Observer {
  public:
   explicit StderrObserver(Fact::Level level = Fact::Level::warning) : level_{level} {}
   [[nodiscard]] Fact::Level level() const noexcept override { return level_; }
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
 
  private:
   Fact::Level level_;

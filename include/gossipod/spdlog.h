@@ -6,8 +6,8 @@
 // docs/metrics.md lists the records. Text from peers is escaped and is never used as a format
 // string. Requires the spdlog headers (libspdlog-dev).
 //
-// Threads: on_fact runs on the protocol thread, so use an asynchronous logger if the sinks are
-// slow. A logger shared with other nodes or with the application needs thread-safe (_mt) sinks.
+// Threads: on_log_record runs on the protocol thread, so use an asynchronous logger if the sinks
+// are slow. A logger shared with other nodes or with the application needs thread-safe (_mt) sinks.
 #pragma once
 
 #include <gossipod/observer.h>
@@ -32,7 +32,7 @@ class SpdlogObserver final : public Observer {
       : logger_{std::move(logger)}, level_{level} {}
 
   [[nodiscard]] Fact::Level level() const noexcept override { return level_; }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     const std::string line = to_string(fact);
     // Skip the level, which spdlog adds itself.
     const std::size_t start = std::min(line.find(' ') + 1, line.size());

@@ -29,7 +29,6 @@ namespace gossipod::inline v0 {
 struct Stamp {
   std::uint64_t generation = 0;  // changes when the owner restarts; less than 2^63
   std::uint64_t version = 0;     // incremented by each batch that changes the map
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
   friend constexpr auto operator<=>(const Stamp&, const Stamp&) = default;
 };
 

@@ -26,7 +26,7 @@ _gossipod() {
       node:--indirect-checks | \
       node:--witness-timeout | \
       node:--refused-timeout | \
-      node:--bonds | \
+      node:--watch-connections | \
       node:--suspicious-timeout | \
       node:--suspicion-multiplier | \
       node:--suspicion-max-multiplier | \
@@ -84,7 +84,7 @@ _gossipod() {
       run:--indirect-checks | \
       run:--witness-timeout | \
       run:--refused-timeout | \
-      run:--bonds | \
+      run:--watch-connections | \
       run:--suspicious-timeout | \
       run:--suspicion-multiplier | \
       run:--suspicion-max-multiplier | \
@@ -174,7 +174,6 @@ _gossipod() {
       agent:-witness-timeout | \
       agent:-refused-timeout | \
       agent:-watch-connections | \
-      agent:-bonds | \
       agent:-suspicious-timeout | \
       agent:-suspicion-multiplier | \
       agent:-suspicion-max-multiplier | \
@@ -280,14 +279,14 @@ _gossipod() {
       node:--filter-sources | \
       node:--compression | \
       node:--refusals | \
-      node:--private-checks | \
-      node:--self-doubt | \
+      node:--confirmation-probes | \
+      node:--isolation-detection | \
       node:--verification | \
       node:--staggered-probes | \
       node:--flap-damping | \
       node:--early-verdict | \
       node:--adaptive-ack-timeout | \
-      node:--last-calls | \
+      node:--final-probes | \
       node:--stream-fallback | \
       node:--buddy | \
       node:--lha-probe | \
@@ -301,14 +300,14 @@ _gossipod() {
       run:--filter-sources | \
       run:--compression | \
       run:--refusals | \
-      run:--private-checks | \
-      run:--self-doubt | \
+      run:--confirmation-probes | \
+      run:--isolation-detection | \
       run:--verification | \
       run:--staggered-probes | \
       run:--flap-damping | \
       run:--early-verdict | \
       run:--adaptive-ack-timeout | \
-      run:--last-calls | \
+      run:--final-probes | \
       run:--stream-fallback | \
       run:--buddy | \
       run:--lha-probe | \
@@ -322,8 +321,7 @@ _gossipod() {
       COMPREPLY=($(compgen -W 'udp tcp tls' -- "$word")); return ;;
     node:--transport | \
       run:--transport | \
-      agent:-io-backend | \
-      agent:-body)
+      agent:-io-backend)
       COMPREPLY=($(compgen -W 'automatic asio io_uring' -- "$word")); return ;;
     node:--on-own-death | \
       run:--on-own-death | \
@@ -363,7 +361,31 @@ _gossipod() {
       COMPREPLY=($(compgen -W '
         --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
         --trace --probing-interval --ack-timeout --indirect-ack-timeout --indirect-checks
-        --witness-timeout --refused-timeout --bonds --suspicious-timeout --suspicion-multiplier
+        --witness-timeout --refused-timeout --watch-connections --suspicious-timeout
+        --suspicion-multiplier --suspicion-max-multiplier --health-max-multiplier
+        --gossip-interval --gossip-nodes --eager-gossip --retransmit-multiplier
+        --gossip-to-the-dead --dead-reclaim-time --relay-broadcasts --broadcast-bandwidth
+        --push-pull-interval --incarnation-from-clock --state --state-bytes --state-generation
+        --reconnect-interval --reconnect-timeout --join-retry --dns-servers --key
+        --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr --filter-sources
+        --answer-members-only --packet-transport --accept-transports --tls-ca-file
+        --tls-cert-file --tls-key-file --tls-crl-file --tls-server-name --label
+        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
+        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
+        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
+        --confirmation-probes --isolation-detection --verification --staggered-probes
+        --flap-damping --early-verdict --adaptive-ack-timeout --final-probes --stream-fallback
+        --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
+        --drain-before-judging --excuse-late-turns --help
+      ' -- "$word")) ;;
+    run)
+      COMPREPLY=($(compgen -W '
+        --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
+        --trace --fleet --tag --service --agent --keyring-file --check --check-http
+        --check-tls-server-name --check-tls-skip-verify --check-tcp --check-interval
+        --check-timeout --check-successes --check-failures --probing-interval --ack-timeout
+        --indirect-ack-timeout --indirect-checks --witness-timeout --refused-timeout
+        --watch-connections --suspicious-timeout --suspicion-multiplier
         --suspicion-max-multiplier --health-max-multiplier --gossip-interval --gossip-nodes
         --eager-gossip --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time
         --relay-broadcasts --broadcast-bandwidth --push-pull-interval --incarnation-from-clock
@@ -374,33 +396,10 @@ _gossipod() {
         --tls-server-name --label --skip-inbound-label-check --compression --packet-bytes
         --stream-timeout --protocol --delegate-protocol --no-compress --transport --members-max
         --members-per-source-max --event-queue-bytes --socket-buffer-bytes --memberlist-detector
-        --refusals --private-checks --self-doubt --verification --staggered-probes
-        --flap-damping --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback
+        --refusals --confirmation-probes --isolation-detection --verification --staggered-probes
+        --flap-damping --early-verdict --adaptive-ack-timeout --final-probes --stream-fallback
         --buddy --lha-probe --lha-suspicion --on-own-death --level --probe-order
         --drain-before-judging --excuse-late-turns --help
-      ' -- "$word")) ;;
-    run)
-      COMPREPLY=($(compgen -W '
-        --name --bind --advertise --meta --profile --join --key-file --wait-for --json --log
-        --trace --fleet --tag --service --agent --keyring-file --check --check-http
-        --check-tls-server-name --check-tls-skip-verify --check-tcp --check-interval
-        --check-timeout --check-successes --check-failures --probing-interval --ack-timeout
-        --indirect-ack-timeout --indirect-checks --witness-timeout --refused-timeout --bonds
-        --suspicious-timeout --suspicion-multiplier --suspicion-max-multiplier
-        --health-max-multiplier --gossip-interval --gossip-nodes --eager-gossip
-        --retransmit-multiplier --gossip-to-the-dead --dead-reclaim-time --relay-broadcasts
-        --broadcast-bandwidth --push-pull-interval --incarnation-from-clock --state
-        --state-bytes --state-generation --reconnect-interval --reconnect-timeout --join-retry
-        --dns-servers --key --verify-incoming --verify-outgoing --refuse-encryption-v0 --cidr
-        --filter-sources --answer-members-only --packet-transport --accept-transports
-        --tls-ca-file --tls-cert-file --tls-key-file --tls-crl-file --tls-server-name --label
-        --skip-inbound-label-check --compression --packet-bytes --stream-timeout --protocol
-        --delegate-protocol --no-compress --transport --members-max --members-per-source-max
-        --event-queue-bytes --socket-buffer-bytes --memberlist-detector --refusals
-        --private-checks --self-doubt --verification --staggered-probes --flap-damping
-        --early-verdict --adaptive-ack-timeout --last-calls --stream-fallback --buddy
-        --lha-probe --lha-suspicion --on-own-death --level --probe-order --drain-before-judging
-        --excuse-late-turns --help
       ' -- "$word")) ;;
     demo)
       COMPREPLY=($(compgen -W '
@@ -427,18 +426,18 @@ _gossipod() {
         -enable-compression -label -skip-inbound-label-check -packet-bytes -stream-timeout
         -protocol-version -disable-compression -reconnect-interval -reconnect-timeout
         -join-retry -dns-servers -probing-interval -ack-timeout -indirect-ack-timeout
-        -indirect-checks -witness-timeout -refused-timeout -watch-connections -bonds
+        -indirect-checks -witness-timeout -refused-timeout -watch-connections
         -suspicious-timeout -suspicion-multiplier -suspicion-max-multiplier
         -health-max-multiplier -gossip-interval -gossip-nodes -eager-gossip
         -retransmit-multiplier -gossip-to-the-dead -dead-reclaim-time -relay-broadcasts
         -broadcast-bandwidth -push-pull-interval -incarnation-from-clock -state -state-bytes
         -state-generation -packet-transport -accept-transports -tls-ca-file -tls-cert-file
-        -tls-key-file -tls-crl-file -tls-server-name -io-backend -body -members-max
+        -tls-key-file -tls-crl-file -tls-server-name -io-backend -members-max
         -members-per-source-max -event-queue-bytes -socket-buffer-bytes -memberlist-detector
-        -refusals -confirmation-probes -private-checks -isolation-detection -self-doubt
-        -verification -staggered-probes -flap-damping -early-verdict -adaptive-ack-timeout
-        -final-probes -last-calls -stream-fallback -buddy-system -lha-probe -lha-suspicion
-        -on-own-death -level -probe-order -drain-before-judging -excuse-late-turns -help-all
+        -refusals -confirmation-probes -isolation-detection -verification -staggered-probes
+        -flap-damping -early-verdict -adaptive-ack-timeout -final-probes -stream-fallback
+        -buddy-system -lha-probe -lha-suspicion -on-own-death -level -probe-order
+        -drain-before-judging -excuse-late-turns -help-all
       ' -- "$word")) ;;
     help)
       COMPREPLY=($(compgen -W '

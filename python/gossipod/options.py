@@ -32,7 +32,6 @@ class Options(TypedDict, total=False):
     witness_timeout: Time
     refused_timeout: Time
     watch_connections: int
-    bonds: int
     suspicious_timeout: Time
     suspicion_multiplier: int
     suspicion_max_multiplier: int
@@ -89,7 +88,6 @@ class Options(TypedDict, total=False):
 
     # Resources
     io_backend: Literal["automatic", "asio", "io_uring"]
-    body: Literal["automatic", "asio", "io_uring"]
     members_max: int
     members_per_source_max: int
     event_queue_bytes: int
@@ -99,16 +97,13 @@ class Options(TypedDict, total=False):
     memberlist_detector: bool
     refusals: bool
     confirmation_probes: bool
-    private_checks: bool
     isolation_detection: bool
-    self_doubt: bool
     verification: bool
     staggered_probes: bool
     flap_damping: bool
     early_verdict: bool
     adaptive_ack_timeout: bool
     final_probes: bool
-    last_calls: bool
     stream_fallback: bool
     buddy_system: bool
     lha_probe: bool

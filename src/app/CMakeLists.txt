@@ -113,6 +113,7 @@ endif()
 set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 target_link_libraries(gossipod_command PRIVATE gossipod_options ${archives})
+target_link_options(gossipod_command PRIVATE ${gossipod_runtime_options})
 target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see os/eager_binding.h
 # The kernel maps code in blocks, so unused functions would add to the agent's resident memory.
 target_link_options(gossipod_command PRIVATE

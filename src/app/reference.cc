@@ -17,7 +17,6 @@ std::string option_reference() {
   for (const options::Option& option : options::all()) {
     json["library"].push_back(
         {{"name", option.name},
-         {"standard_name", option.standard_name()},
          {"kind", name_of(option.kind)},
          {"group", option.group},
          {"default", option.default_text()},

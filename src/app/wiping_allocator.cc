@@ -1,19 +1,12 @@
 // Replaces the command's global allocator with one that zeroes memory when it is freed. Keys pass
 // through JSON parsers, RPC and HTTP buffers, queries and their responses; this removes all such
 // copies, including those that libraries make.
+#include <malloc.h>
+
 #include <cstdlib>
 #include <new>
 
 #include "base/secret.h"
-
-#if __has_include(<malloc/malloc.h>)
-#include <malloc/malloc.h>
-#define malloc_usable_size malloc_size
-#elif __has_include(<malloc_np.h>)
-#include <malloc_np.h>
-#else
-#include <malloc.h>
-#endif
 
 void* operator new(std::size_t size) {
   void* const memory = std::malloc(size == 0 ? 1 : size);

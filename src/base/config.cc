@@ -124,9 +124,8 @@ class ConfigCheck {
   void take_options() {
     using namespace options;
     using namespace std::chrono_literals;
-#define OPTION(name, group, range, help) take(#name, named_.name, config_.name, range);
+#define FIELD(field, name, group, range, help) take(#name, named_.name, config_.field, range);
 #define DERIVED(...)
-#define ALIAS(...)
 #define CUSTOM(...)
 #include "base/option_list.inc"
   }
@@ -350,16 +349,12 @@ ConfigBuilder::Named::~Named() {
 
 Result<Config> ConfigBuilder::build() const { return ConfigCheck{*this}.run(); }
 
-#define OPTION(name, ...)                                                                         \
+#define DERIVED(name, ...)                                                                        \
   ConfigBuilder& ConfigBuilder::with_##name(Parameter<decltype(Named::name)::value_type> value) { \
     named_.name = value;                                                                          \
     return *this;                                                                                 \
   }
-#define ALIAS(alias, name)                                                              \
-  ConfigBuilder& ConfigBuilder::with_##alias(decltype(Named::name)::value_type value) { \
-    return with_##name(value);                                                          \
-  }
-#define DERIVED OPTION
+#define FIELD(field, ...) DERIVED(__VA_ARGS__)
 #define CUSTOM(...)
 #include "base/option_list.inc"
 

@@ -40,7 +40,7 @@ std::string to_string(const Fact& fact) {
   return out;
 }
 
-void StderrObserver::on_fact(const Fact& fact) noexcept {
+void StderrObserver::on_log_record(const Fact& fact) noexcept {
   if (fact.level >= level_) write_line_to_stderr("gossipod: " + to_string(fact));
 }
 

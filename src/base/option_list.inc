@@ -6,9 +6,11 @@
 // here, and run tools/command_files.py.
 //
 //   OPTION(name, group, range, help)          sets the Config field of the same name
+//   FIELD(field, name, group, range, help)    sets a Config field of another name
 //   DERIVED(name, group, range, help, value)  config.cc converts it; `value` reads it from `config`
 //   CUSTOM(name, group, range, help, value)   the same, and config.cc defines its setter
-//   ALIAS(alias, name)                        a standard name, which every front end accepts too
+
+#define OPTION(name, ...) FIELD(name, name, __VA_ARGS__)
 
 OPTION(name, common, bytes_up_to(limits::name_bytes_max), "Member name, unique in the cluster")
 DERIVED(addr, common, any, "IP address to listen on", ip_to_string(config.bind))
@@ -39,8 +41,8 @@ OPTION(witness_timeout, detection, from(0s),
 OPTION(refused_timeout, detection, from(1ms),
        "Time a member has to refute a suspicion after its idle TCP connection closes and its host "
        "refuses a new one")
-OPTION(bonds, detection, between(0, limits::bonds_most),
-       "Number of idle TCP connections kept open to detect crashes")
+FIELD(bonds, watch_connections, detection, between(0, limits::bonds_most),
+      "Number of idle TCP connections kept open to detect crashes")
 OPTION(suspicious_timeout, detection, from(1ms),
        "Fixed minimum suspicion timeout, instead of one computed from the cluster size")
 OPTION(suspicion_multiplier, detection, between(1, limits::suspicion_multiplier_max),
@@ -146,7 +148,8 @@ CUSTOM(delegate_versions, network, any,
        to_value_text(config.delegate_min) + ":" + to_value_text(config.delegate_max) + ":" +
            to_value_text(config.delegate_current))
 
-OPTION(body, resources, any, "I/O backend. Starting fails if a named backend is unavailable")
+FIELD(body, io_backend, resources, any,
+      "I/O backend. Starting fails if a named backend is unavailable")
 OPTION(members_max, resources, between(1, limits::members_max),
        "Maximum number of members. Without encryption, set a few times the expected size")
 OPTION(members_per_source_max, resources, between(1, limits::members_max),
@@ -164,10 +167,10 @@ DERIVED(memberlist_detector, mechanisms, any,
         false)
 OPTION(refusals, mechanisms, any,
        "Declare a crash when an idle TCP connection closes and the host refuses a new one")
-OPTION(private_checks, mechanisms, any,
-       "Send a confirmation probe (UDP, indirect and TCP) before gossiping a suspicion")
-OPTION(self_doubt, mechanisms, any,
-       "Detect local isolation, and do not gossip failures that no other member confirmed")
+FIELD(private_checks, confirmation_probes, mechanisms, any,
+      "Send a confirmation probe (UDP, indirect and TCP) before gossiping a suspicion")
+FIELD(self_doubt, isolation_detection, mechanisms, any,
+      "Detect local isolation, and do not gossip failures that no other member confirmed")
 OPTION(verification, mechanisms, any,
        "Have three of the members that receive a suspicion probe the suspect themselves")
 OPTION(staggered_probes, mechanisms, any,
@@ -178,8 +181,8 @@ OPTION(early_verdict, mechanisms, any, "Fail a probe as soon as all indirect pin
 OPTION(adaptive_ack_timeout, mechanisms, any,
        "Extend timeouts by the measured round-trip time, and start indirect pings after 4 round "
        "trips, between 200ms and the ack timeout")
-OPTION(last_calls, mechanisms, any,
-       "Send final probes before a suspicion expires, and keep a suspect that answers")
+FIELD(last_calls, final_probes, mechanisms, any,
+      "Send final probes before a suspicion expires, and keep a suspect that answers")
 OPTION(stream_fallback, mechanisms, any,
        "When UDP fails, ping over TCP and send packets over TCP, so that UDP loss alone causes no "
        "suspicion and no lost broadcast")
@@ -202,13 +205,7 @@ OPTION(drain_before_judging, experiments, any,
        "Read pending packets, for up to 8 event-loop iterations, before expiring a probe")
 OPTION(excuse_late_turns, experiments, any, "Extend timeouts by the longest event-loop stall")
 
-ALIAS(io_backend, body)
-ALIAS(watch_connections, bonds)
-ALIAS(final_probes, last_calls)
-ALIAS(confirmation_probes, private_checks)
-ALIAS(isolation_detection, self_doubt)
-
 #undef OPTION
 #undef DERIVED
 #undef CUSTOM
-#undef ALIAS
+#undef FIELD

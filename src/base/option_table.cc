@@ -115,17 +115,8 @@ constexpr Option row(const char* name, const char* heading, Range range, const c
       #name, group::heading, range, help,          \
       []([[maybe_unused]] const Config& config) { return to_value_text(value); }),
 #define CUSTOM                             DERIVED
-#define OPTION(name, heading, range, help) DERIVED(name, heading, range, help, config.name)
-#define ALIAS(...)
+#define FIELD(field, ...)                  DERIVED(__VA_ARGS__, config.field)
 constexpr std::array option_rows{
-#include "base/option_list.inc"
-};
-
-#define OPTION(...)
-#define CUSTOM(...)
-#define DERIVED(...)
-#define ALIAS(alias, name) std::pair<std::string_view, const char*>{#name, #alias},
-constexpr std::array alias_rows{
 #include "base/option_list.inc"
 };
 
@@ -150,13 +141,6 @@ std::string shown_value(const Value& value) {
 
 const char* name_of(Kind kind) {
   return std::array{"text", "number", "flag", "time", "choice"}[static_cast<std::size_t>(kind)];
-}
-
-const char* Option::standard_name() const {
-  for (const auto& [original, alias] : alias_rows) {
-    if (original == name) return alias;
-  }
-  return name;
 }
 
 Result<void> Option::set(ConfigBuilder& builder, const Value& value) const {
@@ -204,7 +188,7 @@ std::span<const Option> all() { return option_rows; }
 
 const Option* find(std::string_view name) {
   for (const Option& option : option_rows) {
-    if (name == option.name || name == option.standard_name()) return &option;
+    if (name == option.name) return &option;
   }
   return nullptr;
 }

@@ -91,9 +91,6 @@ struct Option {
   bool (*parse)(ConfigBuilder& builder, const Value& value);  // false: not of this kind
   std::string (*show)(const Config& config);                  // as `parse` accepts it; no keys
 
-  // The alias if there is one, otherwise `name`. The manual and --help show this.
-  [[nodiscard]] const char* standard_name() const;
-  [[nodiscard]] bool has_alias() const { return std::string_view{name} != standard_name(); }
   // Fails with invalid_config for a value that is wrong regardless of the other options.
   [[nodiscard]] Result<void> set(ConfigBuilder& builder, const Value& value) const;
   // "1s; wan: 5s", or empty if there is no default.
@@ -103,6 +100,6 @@ struct Option {
 };
 
 [[nodiscard]] std::span<const Option> all();
-[[nodiscard]] const Option* find(std::string_view name);  // also by alias
+[[nodiscard]] const Option* find(std::string_view name);
 
 }  // namespace gossipod::options

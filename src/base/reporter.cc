@@ -11,7 +11,7 @@ namespace gossipod {
 void Reporter::tell(TimePoint now, Fact::Level level, Fact::Id id,
                     std::initializer_list<Fact::Field> fields) {
   if (!wants(level)) return;
-  observer_->on_fact({.level = level, .id = id, .at = now, .fields = fields});
+  observer_->on_log_record({.level = level, .id = id, .at = now, .fields = fields});
 }
 
 void Reporter::tell_limited(TimePoint now, Fact::Level level, Fact::Id id,

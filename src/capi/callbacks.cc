@@ -14,8 +14,8 @@ Fact::Level Callbacks::level() const noexcept {
       std::clamp<std::int32_t>(level, GOSSIPOD_LOG_TRACE, GOSSIPOD_LOG_ERROR) - GOSSIPOD_LOG_TRACE);
 }
 
-void Callbacks::on_fact(const Fact& fact) noexcept {
-  if (given_.on_log == nullptr) return StderrObserver{level()}.on_fact(fact);
+void Callbacks::on_log_record(const Fact& fact) noexcept {
+  if (given_.on_log == nullptr) return StderrObserver{level()}.on_log_record(fact);
   const std::string line = call_or_default([&] { return to_string(fact); });
   if (line.empty()) return;  // out of memory
   given_.on_log(given_.user, static_cast<std::int32_t>(fact.level) + GOSSIPOD_LOG_TRACE,

@@ -24,7 +24,7 @@ class Callbacks final : public Observer {
   [[nodiscard]] void* user() const { return given_.user; }
   [[nodiscard]] Fact::Level level() const noexcept override;
   // Logs to stderr if on_log is not set.
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
 
   // Events are held back until the caller has the node handle, which on_event may use.
   void begin() noexcept {

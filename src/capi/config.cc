@@ -19,9 +19,7 @@ Result<void> set_option(gossipod_config& config, const char* name,
                         const gossipod::options::Value& value) {
   const auto* const option = gossipod::options::find(name);
   if (option == nullptr) return Error{Errc::invalid_config, name, "there is no such option"};
-  return option->set(config.builder, value).transform_error([name](const Error& error) {
-    return Error{error.code, name, error.detail};  // `name` may be an alias
-  });
+  return option->set(config.builder, value);
 }
 
 }  // namespace
@@ -74,12 +72,8 @@ gossipod_status gossipod_config_check(const gossipod_config* config, gossipod_er
 }
 
 const char* gossipod_config_option(size_t index, const char** kind) {
-  for (const bool aliases : {false, true}) {
-    for (const auto& option : gossipod::options::all()) {
-      if ((aliases && !option.has_alias()) || index-- > 0) continue;
-      if (kind != nullptr) *kind = name_of(option.kind);
-      return aliases ? option.standard_name() : option.name;
-    }
-  }
-  return nullptr;
+  const auto all = gossipod::options::all();
+  if (index >= all.size()) return nullptr;
+  if (kind != nullptr) *kind = name_of(all[index].kind);
+  return all[index].name;
 }

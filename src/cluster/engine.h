@@ -50,7 +50,7 @@ class Engine {
   [[nodiscard]] Counters& counters() const { return counters_; }
   void log(TimePoint now, Fact::Level level, Fact::Id id,
            std::span<const Fact::Field> fields) const {
-    if (level >= parts_.observer->level()) parts_.observer->on_fact({level, id, now, fields});
+    if (level >= parts_.observer->level()) parts_.observer->on_log_record({level, id, now, fields});
   }
   void log(TimePoint now, Fact::Level level, Fact::Id id,
            std::initializer_list<Fact::Field> fields) const {

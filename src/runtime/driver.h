@@ -98,9 +98,6 @@ class Driver final : public Sink {
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
     if (touch_if_joined()) session_->on_stream_closed(now, stream, why);
   }
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override {
-    on_stream_closed(now, stream, &why);
-  }
 
   void on_trouble(Trouble trouble, std::uint64_t times) noexcept override {
     switch (trouble) {

@@ -70,9 +70,6 @@ class LinkDecorator : public Link, public Sink {
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override {
     sink_.on_stream_closed(now, stream, why);
   }
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override {
-    sink_.on_stream_failed(now, stream, why);
-  }
   void on_trouble(Trouble trouble, std::uint64_t times) noexcept override {
     sink_.on_trouble(trouble, times);
   }

@@ -21,7 +21,6 @@ struct MessageKey {
   [[nodiscard]] static MessageKey of_event(const Event& event) {
     return of_event(event.ltime, event.name, as_bytes(event.payload));
   }
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
   friend auto operator<=>(const MessageKey&, const MessageKey&) = default;
 };
 

@@ -30,7 +30,6 @@ inline constexpr MessageIndex message_index_max = MessageIndex{1} << 48U;
 struct Position {
   MessageIndex index = 0;
   std::uint32_t offset = 0;
-  // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
   friend auto operator<=>(const Position&, const Position&) = default;
 };
 

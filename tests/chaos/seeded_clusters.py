@@ -86,7 +86,7 @@ class AgentCluster(SeededCluster):
         flags = []
         for option, value in settings.items():
             if option not in ("meta", "trace"):  # only `gossipod node` has these
-                flag = {"log": "log-level", "transport": "body"}.get(option, option)
+                flag = {"log": "log-level", "transport": "io-backend"}.get(option, option)
                 flags += [f"-{flag.replace('_', '-')}={agent_value(each)}"
                           for each in (value if isinstance(value, list) else [value])]
         return AgentNode([*self.network.inside(host), self.options.command],

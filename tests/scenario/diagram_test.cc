@@ -50,7 +50,7 @@ class Diagram {
   struct Watcher final : Observer {
     Watcher(Diagram& given, std::size_t member) : diagram{given}, self{member} {}
     [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::trace; }
-    void on_fact(const Fact& fact) noexcept override {
+    void on_log_record(const Fact& fact) noexcept override {
       if (fact.id != Fact::Id::message_received) return;
       const auto text = [&](std::size_t field) {
         return std::string{std::get<std::string_view>(fact.fields[field].second)};

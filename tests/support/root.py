@@ -7,6 +7,7 @@ processes and removes the mounts.
 
 import ctypes
 import os
+import platform
 import signal
 import stat
 import subprocess
@@ -24,6 +25,14 @@ DEVICES = ("full", "null", "random", "urandom", "zero")
 
 def mount(*words):
     subprocess.run(["mount", *words], check=True)
+
+
+def minimal_debian(folder, *packages):
+    """Creates a system of this machine's Debian release, for which it builds packages."""
+    include = [f"--include={','.join(packages)}"] if packages else []
+    subprocess.run(["mmdebstrap", "--variant=minbase", *include,
+                    platform.freedesktop_os_release()["VERSION_CODENAME"], folder], check=True)
+    return folder
 
 
 def _end_with_us():
@@ -79,6 +88,7 @@ class Root:
 
     def __init__(self, below, folder):
         self.below = Path(below)
+        self.search_path = "/usr/sbin:/usr/bin:/sbin:/bin"
         self.written, self.path = folder / "written", folder / "root"
         for each in (self.written, folder / "work", self.path):
             each.mkdir()
@@ -93,7 +103,7 @@ class Root:
 
     def command(self, *words):
         return ["chroot", self.path, "env", "-i", "HOME=/root", "LANG=C.UTF-8",
-                "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "DEBIAN_FRONTEND=noninteractive", *words]
+                f"PATH={self.search_path}", "DEBIAN_FRONTEND=noninteractive", *words]
 
     def run(self, *words, timeout=300):
         """Returns the command's output. The command must succeed."""

@@ -37,7 +37,7 @@ constexpr GaugeRow gauge_table[] = {
 FACTS = """
     // info: by (a name. Any), who. It failed.
     died = 1,
-    // error. It ended (`with_bonds`).
+    // error. It ended (`with_watch_connections`).
     ended = 2,
 """
 LIMITS = """

@@ -46,7 +46,7 @@ class Logger final : public Observer {
   [[nodiscard]] Fact::Level level() const noexcept override {
     return stage_.log ? Fact::Level::trace : Fact::Level::error;
   }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     if (!stage_.log) return;
     stage_.log(std::to_string(seconds_of(stage_.now())) + " " + std::string{id_} + " " +
                to_string(fact));
@@ -63,7 +63,7 @@ Config config_of(const Setup& setup) {
                        .with_bind(Network::address_of(setup.host))
                        .with_network_type(setup.profile)
                        .with_memberlist_detector(!setup.multicast)
-                       .with_last_calls(setup.multicast)
+                       .with_final_probes(setup.multicast)
                        .with_eager_gossip(setup.multicast)
                        .with_state(setup.state)
                        .with_compression(setup.compression)

@@ -120,7 +120,6 @@ Result<Settings> reload_settings(const CommandLine& command_line, const Settings
   if (!fresh) return fresh;
   bool needs_restart = false;
   for (const Setting& setting : all_settings()) {
-    if (setting.is_alias()) continue;
     if (!setting.differs(running, *fresh) || std::ranges::count(reloaded_keys, setting.key) > 0)
       continue;
     fresh->notes.push_back(std::format("Warning: the new '{}' needs a restart", setting.key));

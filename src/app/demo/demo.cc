@@ -285,7 +285,7 @@ class Demo {
   // Runs a client's command, and waits until the agents have done something with it.
   bool ask(const Node& agent, std::vector<std::string> words, std::string_view what,
            const std::function<bool(const Node& client, const Node& agent)>& done) {
-    say(std::format("gossipod {}", join(words, " ")));
+    say(std::format("gossipod {}", app::join(words, " ")));
     words.insert(words.begin() + 1, {"-rpc-addr", address_of(agent, "RPC"), "-rpc-auth="});
     words.insert(words.begin(), self_);
     const Node* client = add("client", words);

@@ -67,7 +67,6 @@ void NodeArguments::declare_option(CLI::App& app, const options::Option& option)
   if (flag.empty()) return;
   std::string names = "--" + flag;
   if (dashed(option.name) != flag) names += ",--" + dashed(option.name);
-  if (option.has_alias()) names += ",--" + dashed(option.standard_name());
   const auto keep = [this, &option](const std::string& text) {
     given_.emplace_back(&option, text);
   };

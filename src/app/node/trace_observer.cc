@@ -16,7 +16,7 @@ TraceObserver::TraceObserver(Fact::Level log, const Presenter& presenter, Output
                     std::format("{} messages are not shown: the reader is too slow", count));
               }}} {}
 
-void TraceObserver::on_fact(const Fact& fact) noexcept {
+void TraceObserver::on_log_record(const Fact& fact) noexcept {
   if (trace_ && (fact.id == Fact::Id::message_sent || fact.id == Fact::Id::message_received)) {
     queue_.write(presenter_.trace(fact));
   } else if (fact.level >= log_) {

@@ -23,7 +23,7 @@ class TraceObserver final : public Observer {
   [[nodiscard]] Fact::Level level() const noexcept override {
     return trace_ ? Fact::Level::trace : log_;
   }
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
 
  private:
   Fact::Level log_;

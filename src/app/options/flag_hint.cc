@@ -19,7 +19,7 @@ constexpr auto synonyms = std::to_array<std::string_view>({
     "key encrypt encrypt-key",
     "key-file keyring-file",
     "log log-level trace",
-    "transport body",
+    "transport io-backend",
     "cidr allowed",
     "buddy buddy-system",
     "profile network-type",

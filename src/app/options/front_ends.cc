@@ -25,7 +25,7 @@ constexpr auto node_exceptions = std::to_array<Exception>({
     {"delegate_versions", "delegate-protocol"},
     {"buddy_system", "buddy"},
     {"allowed", "cidr"},
-    {"body", "transport"},
+    {"io_backend", "transport"},
 });
 
 constexpr auto agent_exceptions = std::to_array<Exception>({

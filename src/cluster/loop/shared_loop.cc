@@ -30,7 +30,7 @@ Result<std::unique_ptr<Loop>> make_fast() {
 #if defined(GOSSIPOD_WITH_IO_URING)
   return runtime::make_uring_loop();
 #else
-  return Error{Errc::unsupported, "body",
+  return Error{Errc::unsupported, "io_backend",
                "io_uring: this I/O backend is not included in this build (GOSSIPOD_IO_URING)"};
 #endif
 }
@@ -39,7 +39,7 @@ Result<std::unique_ptr<Loop>> make_portable() {
 #if defined(GOSSIPOD_WITH_ASIO)
   return runtime::make_asio_loop();
 #else
-  return Error{Errc::unsupported, "body",
+  return Error{Errc::unsupported, "io_backend",
                "asio: this I/O backend is not included in this build (GOSSIPOD_ASIO)"};
 #endif
 }
@@ -52,9 +52,9 @@ Result<OwnLoop> make_own_loop(Body body) {
   if (body != Body::automatic) return first.error();
   auto second = make_portable();
   if (second) return OwnLoop{*std::move(second), first.error().detail, has_fast};
-  return Error{Errc::unsupported, "body",
+  return Error{Errc::unsupported, "io_backend",
                first.error().detail + "; " + second.error().detail +
-                   "; supply an event loop in Parts::loop"};
+                   "; supply an event loop in Components::loop"};
 }
 
 SharedLoop::SharedLoop(OwnLoop loop)

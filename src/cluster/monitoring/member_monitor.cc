@@ -36,7 +36,7 @@ Fact::Level MemberMonitor::level() const noexcept {
   return next_ ? std::min(next_->level(), Fact::Level::debug) : Fact::Level::debug;
 }
 
-void MemberMonitor::on_fact(const Fact& fact) noexcept {
+void MemberMonitor::on_log_record(const Fact& fact) noexcept {
   if (fact.id == Fact::Id::state_changed) {
     on_state(fact);
   } else if (fact.id == Fact::Id::probe_answered || fact.id == Fact::Id::probe_failed) {
@@ -48,7 +48,7 @@ void MemberMonitor::on_fact(const Fact& fact) noexcept {
     const std::lock_guard lock{mutex_};
     rows_.erase(std::string{fact.text("member")});
   }
-  if (next_ && fact.level >= next_->level()) next_->on_fact(fact);
+  if (next_ && fact.level >= next_->level()) next_->on_log_record(fact);
 }
 
 void MemberMonitor::on_state(const Fact& fact) {

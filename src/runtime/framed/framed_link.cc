@@ -239,14 +239,10 @@ void FramedLink::on_stream_refused(TimePoint now, StreamId stream) noexcept {
 }
 
 void FramedLink::on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept {
-  if (!forget(now, stream)) sink().on_stream_closed(now, stream, why);
-}
-
-void FramedLink::on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept {
   PacketConnection* const connection = connection_of(stream);
-  if (connection != nullptr && why.code == Errc::protocol)
+  if (connection != nullptr && why != nullptr && why->code == Errc::protocol)
     return pool_->on_rejected(now, *connection);
-  if (!forget(now, stream)) sink().on_stream_failed(now, stream, why);
+  if (!forget(now, stream)) sink().on_stream_closed(now, stream, why);
 }
 
 void FramedLink::on_descriptors_short(TimePoint now) noexcept {

@@ -49,7 +49,6 @@ class FramedLink final : public LinkDecorator {
   void on_stream_peer_finished(TimePoint now, StreamId stream) noexcept override;
   void on_stream_refused(TimePoint now, StreamId stream) noexcept override;
   void on_stream_closed(TimePoint now, StreamId stream, const Error* why) noexcept override;
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override;
   void on_descriptors_short(TimePoint now) noexcept override;
   void on_turn(TimePoint now, bool drained) noexcept override;
   [[nodiscard]] TimePoint next_deadline() const noexcept override;

@@ -32,7 +32,7 @@ constexpr auto as_old_as_multishot_receive = IORING_OP_SEND_ZC;
 constexpr unsigned operations_max = 256;
 
 Error refused(const std::string& why) {
-  return Error{Errc::unsupported, "body", "io_uring: " + why};
+  return Error{Errc::unsupported, "io_backend", "io_uring: " + why};
 }
 
 Error forbidden(const std::string& call, int number) {

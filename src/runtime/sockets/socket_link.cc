@@ -256,7 +256,7 @@ void SocketLink::attend(TimePoint now, const std::shared_ptr<SocketStream>& stre
   const StreamId id = stream->id;
   stream->drop();
   remove(*stream);
-  why ? sink_->on_stream_failed(now, id, *why) : sink_->on_stream_closed(now, id, nullptr);
+  sink_->on_stream_closed(now, id, why ? &*why : nullptr);
 }
 
 // A request to read them would be waiting in the kernel, which then holds on to a socket while the

@@ -189,10 +189,6 @@ class OpenSslLink final : public TlsLink {
     if (end(now, id)) sink().on_stream_closed(now, id, why);
   }
 
-  void on_stream_failed(TimePoint now, StreamId id, const Error& why) noexcept override {
-    if (end(now, id)) sink().on_stream_failed(now, id, why);
-  }
-
   // Handshakes come last and have a budget, so that they delay no probe. By then the session has
   // also reset the connections that it does not admit.
   void on_turn(TimePoint now, bool drained) noexcept override {
@@ -364,7 +360,7 @@ class OpenSslLink final : public TlsLink {
   void abort(TimePoint now, TlsStream& stream, const Error& why) {
     remove(stream);
     link().reset(stream.id);
-    sink().on_stream_failed(now, stream.id, why);
+    sink().on_stream_closed(now, stream.id, &why);
   }
 
   // A client learns only from its first read that the server has rejected it.
@@ -379,7 +375,8 @@ class OpenSslLink final : public TlsLink {
     }
     remove(stream);
     link().close(stream.id);
-    sink().on_stream_failed(now, stream.id, {Errc::protocol, {}, "TLS failed: " + reason});
+    const Error why{Errc::protocol, {}, "TLS failed: " + reason};
+    sink().on_stream_closed(now, stream.id, &why);
   }
 
   // The connection has ended during the handshake. Members abandon connections that they no longer

@@ -335,7 +335,7 @@ void VirtualStreams::tell(EndRef ref) {
   } else {
     end_if_flushed(ref);
   }
-  why ? sink.on_stream_failed(now, stream, *why) : sink.on_stream_closed(now, stream, nullptr);
+  sink.on_stream_closed(now, stream, why ? &*why : nullptr);
 }
 
 // False if there is nothing more to tell about it.

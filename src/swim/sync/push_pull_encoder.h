@@ -33,7 +33,6 @@ class PushPullEncoder : private PushPullEncoderParts {
     Form form = Form::memberlist;
     bool incremental = false;  // with the digest, and without the delegate's state
     std::uint32_t first = 0;   // the first position in the member table
-    // NOLINTNEXTLINE(modernize-use-nullptr): clang-tidy 14 misreads the implicit comparison with 0
     friend auto operator<=>(const Scope&, const Scope&) = default;
   };
   // Returns what the response to this request has to contain.

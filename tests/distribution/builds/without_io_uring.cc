@@ -15,7 +15,7 @@ Config config(Body body) {
               .with_name("a")
               .with_addr("127.0.0.1")
               .with_port(0)
-              .with_body(body)
+              .with_io_backend(body)
               .build();
 }
 

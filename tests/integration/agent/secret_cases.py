@@ -81,9 +81,9 @@ class KeysInMemory(unittest.TestCase):
         with Agent("a", config={"encrypt_key": new_key()}) as a:
             a.signal(SIGHUP)
             a.wait_for_line("Reloading configuration")
-            a.write("config.json", {"encrypt_key": "A" * 43 + "=", "bonds": 1})
+            a.write("config.json", {"encrypt_key": "A" * 43 + "=", "watch_connections": 1})
             a.signal(SIGHUP)
-            a.wait_for_line("'bonds' needs a restart")
+            a.wait_for_line("'watch_connections' needs a restart")
             self.assertEqual(a.output().count("'encrypt_key' needs a restart"), 1)
 
     def test_node_erases_a_removed_key(self):

@@ -105,19 +105,6 @@ class FrontEnds(unittest.TestCase):
             settings = effective("-config-file", base, config={"accept_transports": value})
             self.assertEqual(settings["accept_transports"], expected, value)
 
-    def test_every_front_end_accepts_the_standard_names(self):
-        aliased = [row for row in library_options() if row["standard_name"] != row["name"]]
-        self.assertEqual(len(aliased), 5)
-        for option in aliased:
-            name, alias, value = option["name"], option["standard_name"], other_value(option)
-            flag = f"--{alias.replace('_', '-')}={typed(value)}"
-            self.assertEqual(execute("node", "--bind=127.0.0.1:0", flag).returncode, 0)
-            for settings in (effective(config={alias: value}),
-                             effective(env={f"GOSSIPOD_{alias.upper()}": typed(value)}),
-                             effective(flag, config={name: option["default"]}),
-                             effective(flag, env={f"GOSSIPOD_{name.upper()}": "invalid"})):
-                self.assertEqual(settings[name], value, alias)
-
     def test_library_options_reach_the_running_agent(self):
         with Agent("a", config={"label": "blue"}) as a, \
                 Agent("b", "-join", a.address, env={"GOSSIPOD_LABEL": "blue"}), \
@@ -151,7 +138,7 @@ class FrontEnds(unittest.TestCase):
                 ("run --ack_timeout=1s -- true", "did you mean --ack-timeout?"),
                 ("node -http-addr 7374", "but of gossipod agent"),
                 ("agent --name a", "did you mean -node?"),
-                ("agent --transport asio", "did you mean -body?"),
+                ("agent --transport asio", "did you mean -io-backend?"),
                 ("agent -node_name a", "did you mean -node?"),
                 ("agent -refusals off", "-refusals=off"),
                 ("agnet", "did you mean agent?"),
@@ -163,17 +150,20 @@ class FrontEnds(unittest.TestCase):
 
 class Environment(unittest.TestCase):
     def test_flags_override_variables_which_override_files(self):
-        config = {"node_name": "file", "bonds": 3, "retry_max_attempts": 5, "retry_join": ["a"],
+        config = {"node_name": "file", "watch_connections": 3, "retry_max_attempts": 5,
+                  "retry_join": ["a"],
                   "tags": {"f": "file", "e": "file", "x": "file"}, "allowed": ["10.0.0.0/8"]}
-        env = {"GOSSIPOD_NODE_NAME": "env", "GOSSIPOD_BONDS": "0", "GOSSIPOD_RETRY_JOIN": "[::1]",
+        env = {"GOSSIPOD_NODE_NAME": "env", "GOSSIPOD_WATCH_CONNECTIONS": "0",
+               "GOSSIPOD_RETRY_JOIN": "[::1]",
                "GOSSIPOD_RETRY_MAX_ATTEMPTS": "0", "GOSSIPOD_TAGS": "e=env, x=env",
                "GOSSIPOD_ALLOWED": "127.0.0.0/8"}
         settings = effective(config=config, env=env)
         self.assertEqual([settings[key] for key in config],
                          ["env", 0, 0, ["[::1]"], {"f": "file", "e": "env", "x": "env"},
                           "127.0.0.0/8"])
-        settings = effective("-node=flag", "-bonds=1", "-tag", "x=flag", config=config, env=env)
-        self.assertEqual([settings[key] for key in ("node_name", "bonds", "tags")],
+        settings = effective("-node=flag", "-watch-connections=1", "-tag", "x=flag",
+                             config=config, env=env)
+        self.assertEqual([settings[key] for key in ("node_name", "watch_connections", "tags")],
                          ["flag", 1, {"f": "file", "e": "env", "x": "flag"}])
         settings = effective("-retry-max=0", "-retry-join=b", "-retry-join=c", "-node=",
                              config=config, env={**env, "GOSSIPOD_RETRY_MAX_ATTEMPTS": "3"})
@@ -211,7 +201,8 @@ class Environment(unittest.TestCase):
                 self.assertNotIn(name, a.output())
 
     def test_errors_and_warnings_name_the_variable(self):
-        for name, value in (("BONDS", "9"), ("RETRY_INTERVAL", "5"), ("PROFILE", "moon"),
+        for name, value in (("WATCH_CONNECTIONS", "9"), ("RETRY_INTERVAL", "5"),
+                            ("PROFILE", "moon"),
                             ("TAGS", "{"), ("SD_PORT", "70000"), ("ENCRYPT_KEY", KEY[1:])):
             done = execute("agent", "-validate", env={f"GOSSIPOD_{name}": value})
             self.assertEqual((done.returncode, done.stdout), (1, ""))
@@ -224,11 +215,13 @@ class Environment(unittest.TestCase):
             self.assertIn(f"{name} is ignored", done.stderr)
 
     def test_an_invalid_variable_is_no_error_if_a_flag_overrides_it(self):
-        for name, flag in (("BONDS", "-bonds=1"), ("RETRY_INTERVAL", "-retry-interval=5s"),
+        for name, flag in (("WATCH_CONNECTIONS", "-watch-connections=1"),
+                           ("RETRY_INTERVAL", "-retry-interval=5s"),
                            ("RETRY_MAX_ATTEMPTS", "-retry-max=0"), ("PROFILE", "-profile=wan"),
                            ("ENABLE_COMPRESSION", "-disable-compression")):
             self.assertEqual(effective(flag, env={f"GOSSIPOD_{name}": "x"}), effective(flag))
-        for name, flag, code in (("BONDS", "-bonds=1", 0), ("PROTOCOL", "-protocol=0", 1),
+        for name, flag, code in (("WATCH_CONNECTIONS", "-watch-connections=1", 0),
+                                 ("PROTOCOL", "-protocol=0", 1),
                                  ("RETRY_INTERVAL", "-retry-interval=", 1),
                                  ("TAGS", "-tag=a=b", 1)):
             done = execute("agent", "-validate", flag, env={f"GOSSIPOD_{name}": "x"})
@@ -258,9 +251,9 @@ class Validate(unittest.TestCase):
 
     def test_errors_go_to_stderr_however_the_flag_is_written(self):
         for flag in ("-validate", "--validate", "-validate=true", "--validate=1"):
-            done = execute("agent", flag, "-bonds=9")
+            done = execute("agent", flag, "-watch-connections=9")
             self.assertEqual((done.returncode, done.stdout), (1, ""), flag)
-            self.assertIn("bonds", done.stderr)
+            self.assertIn("watch_connections", done.stderr)
 
     def test_it_shows_that_there_is_a_key(self):
         self.assertEqual(effective(env={"GOSSIPOD_KEY": KEY})["encrypt_key"], "<hidden>")
@@ -324,12 +317,12 @@ class Validate(unittest.TestCase):
 
     def test_its_output_is_a_config_file(self):
         settings = effective("-profile=wan", "-memberlist-detector", "-tag", "a=b")
-        self.assertEqual((settings["probing_interval"], settings["bonds"]), ("5s", 0))
+        self.assertEqual((settings["probing_interval"], settings["watch_connections"]), ("5s", 0))
         self.assertEqual(effective(config=settings), settings)
 
     def test_it_finds_what_would_stop_the_start(self):
         for config, cause in (
-                ({"bonds": 9}, "line 1: 'bonds': 9: must be from 0 to 8"),
+                ({"watch_connections": 9}, "line 1: 'watch_connections': 9: must be from 0 to 8"),
                 ({"witness_timeout": 6}, "must be a duration"),
                 ({"label": {}}, "not an object"), ({"node_name": "a\0"}, "zero byte"),
                 ({"ack_timeout": "2s", "probing_interval": "1s"}, "ack_timeout must be less"),

@@ -19,8 +19,6 @@
 
 #include "integration/cluster/world.h"
 
-#if defined(ASIO_HAS_CO_AWAIT)  // not with clang 14 and libstdc++
-
 namespace gossipod {
 namespace {
 
@@ -94,5 +92,3 @@ TEST(AsioCoroutines, AWholeLife) {
 
 }  // namespace
 }  // namespace gossipod
-
-#endif

@@ -25,7 +25,7 @@ using namespace std::chrono_literals;
 class Memo final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::info; }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     if (fact.id == Fact::Id::started) said += (said.empty() ? "" : "|") + to_string(fact);
   }
   std::string said;
@@ -36,7 +36,7 @@ Config config(std::string_view name, Body body) {
               .with_name(name)
               .with_addr("127.0.0.1")
               .with_port(0)
-              .with_body(body)
+              .with_io_backend(body)
               .build();
 }
 

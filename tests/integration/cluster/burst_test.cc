@@ -36,7 +36,7 @@ class Tally final : public EventHandler {
 class LoopBlocker final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::trace; }
-  void on_fact(const Fact& /*fact*/) noexcept override {
+  void on_log_record(const Fact& /*fact*/) noexcept override {
     if (!blocks) return;
     is_blocked = true;
     blocks.wait(true);

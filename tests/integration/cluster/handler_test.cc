@@ -145,7 +145,7 @@ TEST(Handler, GetsOurOwnGoodbyeBeforeTheNodeIsGone) {
 TEST(Handler, MayThrow) {
   class Watch final : public Observer {
    public:
-    void on_fact(const Fact& fact) noexcept override {
+    void on_log_record(const Fact& fact) noexcept override {
       failed += fact.id == Fact::Id::handler_failed;
     }
     std::atomic<int> failed{0};

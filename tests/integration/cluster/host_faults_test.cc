@@ -151,7 +151,7 @@ TEST_F(Twenty, AHandlerThatBlocksStopsNothingButEvents) {
 #if defined(__cpp_exceptions)
 TEST_F(Twenty, AHandlerThatThrowsIsCaughtCountedAndLogged) {
   struct Log final : Observer {
-    void on_fact(const Fact& fact) noexcept override {
+    void on_log_record(const Fact& fact) noexcept override {
       failed += fact.id == Fact::Id::handler_failed && fact.level == Fact::Level::error;
     }
     std::atomic<std::size_t> failed{0};

@@ -38,7 +38,8 @@ class Idle {
 
 TEST(IdleConnections, DoNotLockOutTheirSourceAddress) {
   // Without bonds, so that `streams_open` counts only incoming connections.
-  const Gossipod a = started(built(quick("a").with_stream_timeout(patience).with_bonds(0)));
+  const Gossipod a =
+      started(built(quick("a").with_stream_timeout(patience).with_watch_connections(0)));
   const Idle idle{a.local_endpoint().port, limits::streams_in_per_source_max + 10};
   ASSERT_TRUE(eventually(
       [&] { return a.stats()[Counter::streams_accepted] > limits::streams_in_per_source_max; }));

@@ -20,7 +20,7 @@ const std::vector<std::uint8_t> other_key(16, 8);
 // Collects log records.
 class Log final : public Observer {
  public:
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     const std::lock_guard lock{mutex_};
     said_ += to_string(fact) + "\n";
   }

@@ -94,8 +94,6 @@ TEST(SerfSockets, PendingCallsCompleteOnCancelAndOnStop) {
   EXPECT_EQ(ended.get_future().get(), Errc::stopped);
 }
 
-#if defined(ASIO_HAS_CO_AWAIT)  // not with clang 14 and libstdc++
-
 // All arguments are named variables, not temporaries: see gossipod/asio_async.h.
 asio::awaitable<void> full_lifecycle(const AsioSerf& a, const AsioSerf& b,
                                      std::vector<std::string> seeds) {
@@ -135,8 +133,6 @@ TEST(SerfSockets, CoroutinesWithoutAThread) {
   context.run();
   EXPECT_EQ(a.members().at(1).status, Status::left);
 }
-
-#endif
 
 }  // namespace
 }  // namespace gossipod::serf::test

@@ -47,7 +47,7 @@ inline ConfigBuilder quick(std::string_view name) {
       .with_addr("127.0.0.1")
       .with_port(0)
       .with_label(own_label())
-      .with_body(body())
+      .with_io_backend(body())
       .with_network_type(NetworkType::local)
       .with_probing_interval(200ms)
       .with_ack_timeout(80ms)

@@ -32,7 +32,7 @@ TEST_P(Streams, RefusedIfNobodyListens) {
   ASSERT_TRUE(until([&] { return a->sink[stream].closed; }));
   ASSERT_TRUE(a->sink[stream].why);
   EXPECT_EQ(a->sink[stream].why->code, Errc::connection_failed);
-  EXPECT_NE(a->sink[stream].why->detail.find(to_string(nobody)), std::string::npos);
+  EXPECT_NE(to_string(*a->sink[stream].why).find(to_string(nobody)), std::string::npos);
   EXPECT_FALSE(a->sink[stream].opened);
 }
 
@@ -42,13 +42,10 @@ TEST_P(Streams, AFailureHasThePeerApartFromTheCause) {
   const StreamId stream{1};
   a->link->open(stream, {nobody, {}});
   ASSERT_TRUE(until([&] { return a->sink[stream].closed; }));
-  const std::optional<Error>& failure = a->sink[stream].failure;
+  const std::optional<Error>& failure = a->sink[stream].why;
   ASSERT_TRUE(failure);
   EXPECT_EQ(failure->field, to_string(nobody));
   EXPECT_EQ(failure->detail.find(to_string(nobody)), std::string::npos);
-  // A sink that does not override on_stream_failed gets both in `detail`.
-  EXPECT_EQ(a->sink[stream].why->field, "");
-  EXPECT_EQ(a->sink[stream].why->detail, failure->field + ": " + failure->detail);
 }
 
 TEST_P(Streams, WhatIsWrittenBeforeItIsOpenGoesOutInOrder) {

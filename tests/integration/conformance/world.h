@@ -62,7 +62,6 @@ class Recorder final : public Sink {
     bool peer_finished = false;
     bool closed = false;
     std::optional<Error> why;
-    std::optional<Error> failure;  // as passed to on_stream_failed
     std::vector<std::uint8_t> bytes;
     std::size_t calls = 0;
   };
@@ -103,10 +102,6 @@ class Recorder final : public Sink {
     Stream& record = called(stream);
     EXPECT_FALSE(record.peer_finished);
     record.peer_finished = true;
-  }
-  void on_stream_failed(TimePoint now, StreamId stream, const Error& why) noexcept override {
-    streams[stream.value()].failure = why;
-    Sink::on_stream_failed(now, stream, why);
   }
   void on_stream_closed(TimePoint, StreamId stream, const Error* why) noexcept override {
     Stream& record = called(stream);

@@ -18,7 +18,7 @@ namespace {
 using namespace std::chrono_literals;
 
 struct Blocker : Observer {
-  void on_fact(const Fact&) noexcept override {
+  void on_log_record(const Fact&) noexcept override {
     while (on) std::this_thread::sleep_for(10ms);
   }
   std::atomic<bool> on = false;

@@ -19,7 +19,7 @@ struct Spdlog : testing::Test {
   }
   static void emit(Observer& observer, Fact::Level level, std::string_view reason) {
     const std::array<Fact::Field, 1> fields{{{"reason", reason}}};
-    observer.on_fact({level, Fact::Id::packet_dropped, {}, fields});
+    observer.on_log_record({level, Fact::Id::packet_dropped, {}, fields});
   }
   std::ostringstream out;
   std::shared_ptr<spdlog::logger> logger = std::make_shared<spdlog::logger>(

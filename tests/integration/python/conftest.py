@@ -32,7 +32,7 @@ def fast(options: dict[str, Any]) -> dict[str, Any]:
         "ack_timeout": 0.1,
         "suspicious_timeout": 0.2,
         "suspicion_max_multiplier": 1,
-        "last_calls": False,
+        "final_probes": False,
     }
 
 

@@ -188,8 +188,6 @@ def test_wait_until_refuses_a_coroutine(options: dict[str, Any]) -> None:
 def test_standard_option_names() -> None:
     sync.Node("anna", io_backend="asio", final_probes=False, confirmation_probes=False,
               isolation_detection=False)
-    for name in ("watch_connections", "bonds"):
-        too_many: dict[str, Any] = {name: 1000}
-        with pytest.raises(gossipod.ConfigError) as raised:
-            sync.Node("anna", **too_many)
-        assert raised.value.field == name
+    with pytest.raises(gossipod.ConfigError) as raised:
+        sync.Node("anna", watch_connections=1000)
+    assert raised.value.field == "watch_connections"

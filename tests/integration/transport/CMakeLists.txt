@@ -5,8 +5,6 @@ endif()
 
 add_executable(transport_c_member c_member.c)
 target_link_libraries(transport_c_member PRIVATE gossipod_options gossipod_capi)
-set_target_properties(transport_c_member PROPERTIES
-  C_STANDARD 99 C_STANDARD_REQUIRED ON C_EXTENSIONS OFF)
 add_dependencies(tests_integration transport_c_member)
 
 list(TRANSFORM gossipod_bodies PREPEND --transport= OUTPUT_VARIABLE backends)

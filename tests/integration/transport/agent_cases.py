@@ -20,7 +20,7 @@ OLD_KEY, NEW_KEY = (base64.b64encode(bytes([byte]) * 32).decode() for byte in (1
 
 class AgentCase(TransportCase):
     def agent(self, name, options, *flags, kind=Agent, **named):
-        return self.enterContext(kind(name, "-body", self.backend, *as_flags(options), *flags,
+        return self.enterContext(kind(name, "-io-backend", self.backend, *as_flags(options), *flags,
                                       **named))
 
     def fleet(self, names, *flags, **named):

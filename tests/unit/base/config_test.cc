@@ -72,7 +72,7 @@ TEST(Config, EveryKnobTurns) {
     b.with_level(Level::infection).with_indirect_checks(0).with_stream_fallback(false);
     b.with_health_max_multiplier(1).with_suspicious_timeout(5s).with_suspicion_multiplier(5);
     b.with_suspicion_max_multiplier(1).with_buddy_system(false).with_retransmit_multiplier(3);
-    b.with_last_calls(false).with_eager_gossip(false);
+    b.with_final_probes(false).with_eager_gossip(false);
     b.with_gossip_interval(0s).with_gossip_nodes(0).with_gossip_to_the_dead(0s);
     b.with_dead_reclaim_time(30s).with_push_pull_interval(0s).with_label("blue");
     b.with_skip_inbound_label_check(true).with_compression(false).with_packet_bytes(1200);
@@ -250,7 +250,7 @@ TEST(Config, EverySwitchTurns) {
     b.with_probe_order(ProbeOrder::random).with_on_own_death(OwnDeath::leave);
     b.with_drain_before_judging(false).with_excuse_late_turns(false);
     b.with_incarnation_from_clock(true).with_relay_broadcasts(false);
-    b.with_reconnect_timeout(1h).with_body(Body::asio);
+    b.with_reconnect_timeout(1h).with_io_backend(Body::asio);
     b.with_allowed("10.0.0.0/8").with_allowed("fd00::/8").with_filter_sources(true);
   });
   EXPECT_EQ(config.probe_order, ProbeOrder::random);

@@ -1,9 +1,6 @@
-// The std::format formatters. GCC 12 lacks std::format, so only builds with newer compilers run
-// this.
+// The std::format formatters.
 #include <gossipod/format.h>
 #include <gtest/gtest.h>
-
-#if defined(__cpp_lib_format)
 
 namespace gossipod {
 namespace {
@@ -20,5 +17,3 @@ TEST(StdFormat, PrintsOurTypesAsStrings) {
 
 }  // namespace
 }  // namespace gossipod
-
-#endif

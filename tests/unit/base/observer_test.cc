@@ -20,7 +20,7 @@ class Listener final : public Observer {
  public:
   explicit Listener(Fact::Level level) : level_{level} {}
   [[nodiscard]] Fact::Level level() const noexcept override { return level_; }
-  void on_fact(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
+  void on_log_record(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
   std::vector<std::string> lines;
 
  private:
@@ -82,8 +82,9 @@ TEST(StderrObserver, WritesWhatItsLevelAllows) {
   StderrObserver observer;
   EXPECT_EQ(observer.level(), Fact::Level::warning);
   testing::internal::CaptureStderr();
-  observer.on_fact({.level = Fact::Level::info, .id = Fact::Id::joined, .at = {}, .fields = {}});
-  observer.on_fact(
+  observer.on_log_record(
+      {.level = Fact::Level::info, .id = Fact::Id::joined, .at = {}, .fields = {}});
+  observer.on_log_record(
       {.level = Fact::Level::error, .id = Fact::Id::handler_failed, .at = {}, .fields = {}});
   EXPECT_EQ(testing::internal::GetCapturedStderr(), "gossipod: error handler_failed\n");
 }

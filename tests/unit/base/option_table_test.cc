@@ -56,21 +56,22 @@ TEST(OptionTable, EveryChoiceSelectsItsOwnValue) {
     if (option.name == std::string_view{"network_type"}) continue;  // Config has no such field
     for (const char* const choice : option.choices) EXPECT_EQ(applied(option, choice), choice);
   }
-  EXPECT_EQ(applied(*find("body"), "auto"), "automatic");
+  EXPECT_EQ(applied(*find("io_backend"), "auto"), "automatic");
   EXPECT_EQ(applied(*find("probe_order"), "round-robin"), "round_robin");
 }
 
 TEST(OptionTable, ErrorsSayWhatIsExpectedAndHideWhatMayBeAKey) {
-  EXPECT_EQ(applied(*find("bonds"), "x"), "bonds: \"x\": must be a number from 0 to 8");
+  EXPECT_EQ(applied(*find("watch_connections"), "x"),
+            "watch_connections: \"x\": must be a number from 0 to 8");
   EXPECT_EQ(applied(*find("refusals"), 2), "refusals: 2: must be true or false (on or off)");
   EXPECT_EQ(applied(*find("label"), 2), "label: 2: must be text");
-  EXPECT_EQ(applied(*find("body"), "AAECAwQFBgcICQoLDA0ODw=="),
-            "body: the value: must be automatic, asio or io_uring");
+  EXPECT_EQ(applied(*find("io_backend"), "AAECAwQFBgcICQoLDA0ODw=="),
+            "io_backend: the value: must be automatic, asio or io_uring");
   EXPECT_EQ(applied(*find("delegate_versions"), "2, 5, 4"), "2:5:4");
   EXPECT_EQ(applied(*find("allowed"), "10.0.0.0/8 fd00::/8"), "10.0.0.0/8,fd00::/8");
 }
 
-TEST(OptionAliases, SetTheOriginalOptions) {
+TEST(OptionNames, CanDifferFromTheFieldsThatTheySet) {
   const auto config = ConfigBuilder{}
                           .with_name("a")
                           .with_io_backend(IoBackend::asio)
@@ -82,9 +83,9 @@ TEST(OptionAliases, SetTheOriginalOptions) {
   EXPECT_EQ(config->body, Body::asio);
   EXPECT_EQ(config->bonds, 3U);
   EXPECT_FALSE(config->last_calls || config->private_checks || config->self_doubt);
-  EXPECT_STREQ(options::find("body")->standard_name(), "io_backend");
-  for (const options::Option& option : options::all())
-    EXPECT_EQ(options::find(option.standard_name()), &option);
+  for (const char* field : {"body", "bonds", "last_calls", "private_checks", "self_doubt"}) {
+    EXPECT_EQ(options::find(field), nullptr) << field;
+  }
 }
 
 }  // namespace

@@ -83,8 +83,8 @@ TEST(DetectorSetters, EachSwitchChangesOnlyItsOwnField) {
   const std::array switches{
       std::pair{&ConfigBuilder::with_adaptive_ack_timeout, &Config::adaptive_ack_timeout},
       std::pair{&ConfigBuilder::with_early_verdict, &Config::early_verdict},
-      std::pair{&ConfigBuilder::with_private_checks, &Config::private_checks},
-      std::pair{&ConfigBuilder::with_self_doubt, &Config::self_doubt},
+      std::pair{&ConfigBuilder::with_confirmation_probes, &Config::private_checks},
+      std::pair{&ConfigBuilder::with_isolation_detection, &Config::self_doubt},
       std::pair{&ConfigBuilder::with_refusals, &Config::refusals},
       std::pair{&ConfigBuilder::with_verification, &Config::verification},
       std::pair{&ConfigBuilder::with_staggered_probes, &Config::staggered_probes}};
@@ -99,7 +99,7 @@ TEST(DetectorSetters, EachSwitchChangesOnlyItsOwnField) {
 TEST(DetectorSetters, ExplicitValuesOverrideTheMemberlistPreset) {
   const auto config = ConfigBuilder{}
                           .with_name("a")
-                          .with_bonds(1)
+                          .with_watch_connections(1)
                           .with_refused_timeout(400ms)
                           .with_memberlist_detector(true)
                           .build();

@@ -39,7 +39,7 @@ TEST(CErrors, InvalidOptionStrings) {
       {"ack_timeout", "9999999999h",
        "ack_timeout: \"9999999999h\": must be a duration such as 200ms or 1.5s"},
       {"compression", "maybe", "compression: \"maybe\": must be true or false (on or off)"},
-      {"body", "epoll", "body: \"epoll\": must be automatic, asio or io_uring"},
+      {"io_backend", "epoll", "io_backend: \"epoll\": must be automatic, asio or io_uring"},
       {"network_type", "\x1b[2J", "network_type: the value: must be local, lan or wan"},
       {"delegate_versions", "2:5",
        "delegate_versions: \"2:5\": must be MIN:MAX:CURRENT, each from 0 to 255, such as 2:5:5"},
@@ -82,7 +82,7 @@ TEST(CErrors, InvalidOptionNumbers) {
   EXPECT_EQ(refused("members_max", -1), "members_max: -1: must be a number from 1 to 1048576");
   EXPECT_EQ(refused("members_max", 0), "members_max: 0: must be from 1 to 1048576");
   EXPECT_EQ(refused("compression", 2), "compression: 2: must be true or false (on or off)");
-  EXPECT_EQ(refused("body", 1), "body: 1: must be automatic, asio or io_uring");
+  EXPECT_EQ(refused("io_backend", 1), "io_backend: 1: must be automatic, asio or io_uring");
   EXPECT_EQ(refused("name", 1), "name: 1: must be text");
   EXPECT_EQ(refused("colour", 1), "colour: there is no such option");
   EXPECT_EQ(refused("gossip_interval", 1),

@@ -214,7 +214,7 @@ TEST_F(DriverTest, TroublesOfTheLinkAreCounted) {
 TEST_F(DriverTest, TellsTheObserverWhatWasNotSent) {
   struct Listener final : Observer {
     [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::debug; }
-    void on_fact(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
+    void on_log_record(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
     Log lines;
   } listener;
   Driver<LoggingSession> telling{buffers, counters, nullptr, {.observer = &listener}};

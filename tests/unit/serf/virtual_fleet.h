@@ -20,7 +20,7 @@ using Texts = std::vector<std::string>;
 class VirtualFleet : public testing::Test {
  protected:
   struct Facts : Observer {
-    void on_fact(const Fact& fact) noexcept override { ++count[fact.id]; }
+    void on_log_record(const Fact& fact) noexcept override { ++count[fact.id]; }
     std::map<Fact::Id, int> count;
   };
 

@@ -198,7 +198,7 @@ class CountingEntropy final : public Entropy {
 
 class FactList final : public Observer {
  public:
-  void on_fact(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
+  void on_log_record(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
   std::vector<std::string> lines;
 };
 

@@ -14,7 +14,7 @@ namespace {
 // What is told, line by line.
 class Remembers final : public Observer {
  public:
-  void on_fact(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
+  void on_log_record(const Fact& fact) noexcept override { lines.push_back(to_string(fact)); }
   // The last one; then there are none.
   std::string take() {
     const std::string last = lines.empty() ? "" : lines.back();

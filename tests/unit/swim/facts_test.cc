@@ -10,7 +10,7 @@ namespace {
 class Log final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::debug; }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     if (fact.id == Fact::Id::state_changed || fact.id == Fact::Id::probe_answered) {
       return for_monitors.push_back(to_string(fact));
     }

@@ -54,8 +54,8 @@ Fact::Level NoticeQueue::level() const noexcept {
   return std::min(next_->level(), Fact::Level::debug);
 }
 
-void NoticeQueue::on_fact(const Fact& fact) noexcept {
-  next_->on_fact(fact);
+void NoticeQueue::on_log_record(const Fact& fact) noexcept {
+  next_->on_log_record(fact);
   // A record arrives after its timestamp, so the smallest difference is the best estimate.
   const Duration offset =
       std::chrono::steady_clock::now().time_since_epoch() - fact.at.time_since_epoch();

@@ -35,7 +35,7 @@ class NoticeQueue final : public Observer {
   [[nodiscard]] std::chrono::steady_clock::time_point steady_time(TimePoint time) const;
 
   [[nodiscard]] Fact::Level level() const noexcept override;
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
 
  private:
   std::shared_ptr<Observer> next_;

@@ -171,12 +171,9 @@ std::span<const Setting> all_settings() {
       const std::string key = agent_key_of(option).name;
       if (key.empty() || std::ranges::count(rows, key, &Setting::key) > 0) continue;
       const bool is_switch = option.kind == options::Kind::flag;
-      const auto add = [&](const char* name) {
-        rows.push_back({name, &option, option.group,
-                        dashed(name) + (is_switch ? "" : " " + value_name(option)), option.help});
-      };
-      if (option.has_alias()) add(option.standard_name());
-      add(option.name);
+      rows.push_back({option.name, &option, option.group,
+                      dashed(option.name) + (is_switch ? "" : " " + value_name(option)),
+                      option.help});
     }
     return rows;
   }();

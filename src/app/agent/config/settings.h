@@ -142,11 +142,10 @@ struct Setting {
     return std::holds_alternative<T Settings::*>(member);
   }
   [[nodiscard]] const options::Option* option() const;  // null for the agent's own settings
-  // An alias shares the value of the setting with the original name.
+  // The key in Settings::library and Settings::origins.
   [[nodiscard]] std::string original_key() const {
     return std::string{option() != nullptr ? option()->name : key};
   }
-  [[nodiscard]] bool is_alias() const { return key != original_key(); }
   [[nodiscard]] bool is_secret() const { return key == "encrypt_key" || key == "rpc_auth"; }
   [[nodiscard]] std::string flag_name() const { return flag.substr(0, flag.find(' ')); }
   [[nodiscard]] std::string variable() const;

@@ -142,8 +142,8 @@ Result<void> check_tls_files(const Settings& settings, const Config& config) {
 
 Result<void> check_later_steps(const Settings& settings) {
   Problems problems;
-  if (const auto body = settings.library.find("body");
-      body != settings.library.end() && body->second == "io_uring") {
+  if (const auto backend = settings.library.find("io_backend");
+      backend != settings.library.end() && backend->second == "io_uring") {
     if (const auto host = Host::start(Body::io_uring); !host)
       problems.add(start_error(settings, host.error()));
   }
@@ -164,7 +164,6 @@ Result<void> check_later_steps(const Settings& settings) {
 std::string effective_settings(const Settings& settings, const Config& config) {
   SettingJson json;
   for (const Setting& setting : all_settings()) {
-    if (setting.is_alias()) continue;
     std::string path = "/" + std::string{setting.key};
     std::ranges::replace(path, '.', '/');
     json[SettingJson::json_pointer{path}] =

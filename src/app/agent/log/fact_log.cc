@@ -62,7 +62,7 @@ Log::Level record_level(const Fact& fact) {
 
 }  // namespace
 
-void FactLog::on_fact(const Fact& fact) noexcept {
+void FactLog::on_log_record(const Fact& fact) noexcept {
   if (!trace_ && record_level(fact) == Log::Level::trace) return;
   if (pending_ >= pending_max) {
     ++dropped_;

@@ -26,7 +26,7 @@ class FactLog final : public Observer {
   [[nodiscard]] Fact::Level level() const noexcept override {
     return trace_ ? Fact::Level::trace : Fact::Level::debug;
   }
-  void on_fact(const Fact& fact) noexcept override;
+  void on_log_record(const Fact& fact) noexcept override;
   // Called on the io_context's thread after each line.
   void set_listener(Listener listener) { listener_ = std::move(listener); }
 

@@ -52,7 +52,7 @@ TEST_F(TracePipe, AllIsWrittenBeforeTheEnd) {
     Output output{ends_[1]};
     TraceObserver observer{Fact::Level::warning, lines_, output};
     EXPECT_EQ(observer.level(), Fact::Level::trace);
-    for (int i = 0; i < 10; ++i) observer.on_fact(ping_.fact);
+    for (int i = 0; i < 10; ++i) observer.on_log_record(ping_.fact);
   }
   close_writing();
   EXPECT_EQ(lines_in(read_all()), 10);
@@ -66,7 +66,7 @@ TEST_F(TracePipe, WhatNobodyReadsInTimeIsCountedNotWaitedFor) {
     Output output{ends_[1]};
     auto observer = std::make_unique<TraceObserver>(Fact::Level::warning, lines_, output);
     // Returns, though the pipe is full and nobody reads.
-    for (std::size_t i = 0; i < more_than_fits; ++i) observer->on_fact(ping_.fact);
+    for (std::size_t i = 0; i < more_than_fits; ++i) observer->on_log_record(ping_.fact);
     std::thread reader{[&] { text = read_all(); }};
     observer.reset();
     close_writing();

@@ -12,7 +12,7 @@ class Listener final : public Observer {
  public:
   explicit Listener(Fact::Level level) : level_{level} {}
   [[nodiscard]] Fact::Level level() const noexcept override { return level_; }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     if (fact.level != Fact::Level::trace) return;
     // "sent PING to 10.0.0.2 about b", "sent + BROADCAST JOIN ...": + is a piggyback's mark.
     const auto text = [&](std::size_t i) {

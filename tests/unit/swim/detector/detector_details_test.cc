@@ -62,7 +62,7 @@ SequenceNumber wait_for_ping_to_b(MachineBench& bench) {
   return {};
 }
 
-MachineBench bench_with_bonds() {
+MachineBench bench_with_watch_connections() {
   return MachineBench{detector_config(), nullptr, 1, nullptr, false, nullptr, true};
 }
 
@@ -191,7 +191,7 @@ TEST(DetectorDetails, OnlyTheAckOfThePeriodicProbeIsComparedWithOurDigest) {
 }
 
 TEST(DetectorDetails, ARefusedBondStartsACheck) {
-  MachineBench bench = bench_with_bonds();
+  MachineBench bench = bench_with_watch_connections();
   bench.hear_alive("b", 2, 1);
   const StreamId bond = wait_for_connection(bench).stream;
   const Error refused{Errc::connection_failed, {}, "connection refused"};
@@ -228,7 +228,7 @@ Duration time_until_asked_again(MachineBench& bench, const Endpoint& wanted) {
 }
 
 TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted) {
-  MachineBench bench = bench_with_bonds();
+  MachineBench bench = bench_with_watch_connections();
   add_members(bench);
   const StreamOrder first = wait_for_connection(bench);
   bench.node.on_stream_opened(bench.now, first.stream);
@@ -239,7 +239,7 @@ TEST(DetectorDetails, ANeighborThatDeclinedABondIsAskedAgainThoughOthersAccepted
 }
 
 TEST(DetectorDetails, ANeighborWhoseConnectionFailedIsAskedAgainSoon) {
-  MachineBench bench = bench_with_bonds();
+  MachineBench bench = bench_with_watch_connections();
   add_members(bench);
   const StreamOrder first = wait_for_connection(bench);
   const Error failed{Errc::connection_failed, {}, "failed"};

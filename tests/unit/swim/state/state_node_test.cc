@@ -81,7 +81,7 @@ class StateNode : public testing::Test, private Observer {
     return made;
   }
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::error; }
-  void on_fact(const Fact& fact) noexcept override { errors.push_back(fact.id); }
+  void on_log_record(const Fact& fact) noexcept override { errors.push_back(fact.id); }
 };
 
 TEST_F(StateNode, StartsWithAnEmptyMap) {

@@ -13,7 +13,7 @@ using Levels = std::set<Fact::Level>;
 class FailureLog final : public Observer {
  public:
   [[nodiscard]] Fact::Level level() const noexcept override { return Fact::Level::info; }
-  void on_fact(const Fact& fact) noexcept override {
+  void on_log_record(const Fact& fact) noexcept override {
     if (fact.id == Fact::Id::push_pull_failed) levels.insert(fact.level);
   }
   Levels levels;
