@@ -13,11 +13,18 @@ chaos deb-check: export PYTHONPATH = $(CURDIR)/tests
         chaos contract install deb deb-check release portability clean
 .DEFAULT_GOAL := help
 
-help:  ## list the targets
-	@awk -F ':.*## ' '/^[a-z-]+:.*## /{printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+##@ Try and install
 
-deps:  ## install the Debian packages that all targets need
-	@tools/deps.sh all
+help:  ## list the targets
+	@awk -F ':.*## ' '/^##@ /{printf "\n%s\n", substr($$0, 5)} \
+	  /^[a-z-]+:.*## /{printf "  make %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
+
+demo: build  ## start five nodes, kill one, and watch the others detect the failure
+	@build/release/bin/gossipod demo
+
+demo-page: build  ## serve the status page of twelve agents with injected failures, until Ctrl-C
+	@tools/deps.sh demo
+	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
 
 build:  ## build the library and the command into build/release
 	@tools/deps.sh build
@@ -30,6 +37,21 @@ examples:  ## build the example programs into build/release/examples
 reference:  ## generate the API reference into build/dev/reference/html
 	@tools/deps.sh docs
 	@tools/build.sh dev reference
+
+install:  ## install the library, headers and command to PREFIX (default /usr/local)
+	@tools/install.sh "$(PREFIX)"
+
+deb:  ## build the Debian packages into build/deb
+	@tools/deps.sh deb
+	@tools/deb.sh
+
+deps:  ## install the Debian packages that all targets need
+	@tools/deps.sh all
+
+clean:  ## remove build/
+	@rm -rf build
+
+##@ Test
 
 test:  ## run the unit, golden, scenario and integration tests, and the examples
 	@tools/deps.sh test
@@ -45,7 +67,7 @@ check-slow:  ## run the checks that do not fit into CI: TSan, newest peers, buil
 
 portability nightly: export GOSSIPOD_WERROR = ON
 
-portability:  ## run demo and test on minimal Debian 12 and 13, and with the newest toolchain
+portability:  ## run demo and test on minimal Debian 12 and 13, and with the newest libraries
 	@tools/newest.sh
 	@tools/bare.sh bookworm demo
 	@GOSSIPOD_SKIPS=fail tools/bare.sh trixie demo test
@@ -61,12 +83,59 @@ nightly: portability check-slow  ## run all slow checks, with cross builds, pack
 	@$(MAKE) --no-print-directory fuzz
 	@$(MAKE) --no-print-directory mutants
 
-demo: build  ## start five nodes, kill one, and watch the others detect the failure
-	@build/release/bin/gossipod demo
+interop-latest:  ## test against the newest memberlist, fetched from the Go module proxy
+	@tools/deps.sh check
+	@tests/interop/latest.sh --check
+	@tools/build.sh dev tests_interop
+	@tests/interop/latest.sh
 
-demo-page: build  ## serve the status page of twelve agents with injected failures, until Ctrl-C
-	@tools/deps.sh demo
-	@exec python3 -B tools/demo_page.py build/release/bin/gossipod
+deb-check:  ## test the packages in a fresh Debian and run lintian (5 minutes)
+	@tools/deps.sh check
+	@python3 -B tests/distribution/packages/deb_test.py fresh
+
+##@ Search for faults
+
+fuzz:  ## run each fuzz target for T seconds (default 900)
+	@tools/deps.sh check
+	@tools/build.sh asan fuzz_targets
+	@tools/fuzz.sh $(T)
+
+chaos:  ## check real processes under faults against the contract, for MINUTES (default 60)
+	@tools/deps.sh check
+	@tools/build.sh dev tests_chaos
+	@python3 -B tests/chaos/contract/contract_test.py --minutes $(or $(MINUTES),60)
+
+soak:  ## run the soak tests: 30 members, 500 seeds, then socket tests for T seconds (default 900)
+	@tools/deps.sh check
+	@tools/build.sh dev tests_scenario tests_theory tests_conformance tests_threads tests_integration \
+	  tests_interop
+	@tools/soak.sh $(T)
+
+contract:  ## check the guarantees of delivery and state with 32,000 schedules
+	@tools/deps.sh test
+	@tools/build.sh experiments contract
+	@build/experiments/bin/contract --count 20000
+	@for variant in no_fallback fallback tcp migration; do \
+	  build/experiments/bin/contract --variant $$variant --count 3000 || exit 1; done
+
+schedules:  ## check the failure detector with 130,000 fault schedules (15 minutes on 2 cores)
+	@tools/deps.sh test
+	@tools/build.sh experiments schedules
+	@build/experiments/bin/schedules --count 100000
+	@build/experiments/bin/schedules --tcp --count 30000
+
+mutants:  ## run mutation tests on src/swim with N mutants (default 50; SEED=; 15 minutes)
+	@tools/deps.sh test
+	@tools/build.sh dev unit_swim golden_session explorer scenario_stories scenario_theory_swim \
+	  scenario_theory_lifeguard scenario_chaos
+	@python3 -B tools/mutants/random_mutants.py --build build/dev --jobs $(JOBS) --count $(N) \
+	  $(if $(SEED),--seed $(SEED))
+
+coverage:  ## measure test coverage
+	@tools/deps.sh check
+	@python3 -B tools/coverage.py
+
+##@ Measure
 
 bench:  ## write docs/performance.md (100 minutes on 2 cores; RESUME=1 continues a run)
 	@tools/deps.sh bench
@@ -82,53 +151,9 @@ experiments:  ## simulate failures and write docs/experiments.md (45 minutes on 
 	  --plots build/experiments/plots.json --write docs/experiments.md
 	@python3 -B bench/plot.py build/experiments/plots.json
 
-contract:  ## check the guarantees of delivery and state with 32,000 schedules
-	@tools/deps.sh test
-	@tools/build.sh experiments contract
-	@build/experiments/bin/contract --count 20000
-	@for variant in no_fallback fallback tcp migration; do \
-	  build/experiments/bin/contract --variant $$variant --count 3000 || exit 1; done
+##@ Style and release
 
-schedules:  ## check the failure detector with 130,000 fault schedules (15 minutes on 2 cores)
-	@tools/deps.sh test
-	@tools/build.sh experiments schedules
-	@build/experiments/bin/schedules --count 100000
-	@build/experiments/bin/schedules --tcp --count 30000
-
-fuzz:  ## run each fuzz target for T seconds (default 900)
-	@tools/deps.sh check
-	@tools/build.sh asan fuzz_targets
-	@tools/fuzz.sh $(T)
-
-coverage:  ## measure test coverage
-	@tools/deps.sh check
-	@python3 -B tools/coverage.py
-
-mutants:  ## run mutation tests on src/swim with N mutants (default 50; SEED=; 15 minutes)
-	@tools/deps.sh test
-	@tools/build.sh dev unit_swim golden_session explorer scenario_stories scenario_theory_swim \
-	  scenario_theory_lifeguard scenario_chaos
-	@python3 -B tools/mutants/random_mutants.py --build build/dev --jobs $(JOBS) --count $(N) \
-	  $(if $(SEED),--seed $(SEED))
-
-interop-latest:  ## test against the newest memberlist, fetched from the Go module proxy
-	@tools/deps.sh check
-	@tests/interop/latest.sh --check
-	@tools/build.sh dev tests_interop
-	@tests/interop/latest.sh
-
-soak:  ## run the soak tests: 30 members, 500 seeds, then socket tests for T seconds (default 900)
-	@tools/deps.sh check
-	@tools/build.sh dev tests_scenario tests_theory tests_conformance tests_threads tests_integration \
-	  tests_interop
-	@tools/soak.sh $(T)
-
-chaos:  ## check real processes under faults against the contract, for MINUTES (default 60)
-	@tools/deps.sh check
-	@tools/build.sh dev tests_chaos
-	@python3 -B tests/chaos/contract/contract_test.py --minutes $(or $(MINUTES),60)
-
-format:  ## format all sources in place with clang-format
+format:  ## format the changed lines in place with clang-format
 	@python3 tools/format.py
 
 format-check:  ## report sources that are not formatted
@@ -142,20 +167,6 @@ lint:  ## run clang-tidy, ruff, mypy and tsc on files added since commit 660ec10
 	@tools/deps.sh check
 	@python3 -B tools/lint.py
 
-install:  ## install the library, headers and command to PREFIX (default /usr/local)
-	@tools/install.sh "$(PREFIX)"
-
-deb:  ## build the Debian packages into build/deb
-	@tools/deps.sh deb
-	@tools/deb.sh
-
-deb-check:  ## test the packages in a fresh Debian and run lintian (5 minutes)
-	@tools/deps.sh check
-	@python3 -B tests/distribution/packages/deb_test.py fresh
-
 release:  ## test, package and tag the current commit; output in build/dist (2 hours)
 	@tools/deps.sh check
 	@tools/release.sh
-
-clean:  ## remove build/
-	@rm -rf build

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Measures the status page's response times in Chromium, and the browser's CPU time.
 
 A fake server provides the members and the events. Prints one line of JSON.

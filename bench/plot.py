@@ -8,9 +8,7 @@ DATA is a JSON list of plots. Each point is [members, median, minimum, maximum]:
             {"label": "gossipod", "points": [[10, 0.3, 0.3, 0.4]]}]}]}]
 
 The first series of a panel is the baseline, and a panel's optional "x" names its horizontal axis.
-On first use, the script installs bench/requirements.txt into build/plots/venv. Debian 12's
-python3-matplotlib is not an option: it depends on Boost 1.74, which conflicts with the Boost that
-tools/deps.sh installs.
+On first use, the script installs bench/requirements.txt into build/plots/venv.
 """
 
 import argparse
@@ -27,7 +25,6 @@ from typing import Any
 ROOT = Path(__file__).resolve().parent.parent
 REQUIREMENTS = ROOT / "bench" / "requirements.txt"
 VENV = ROOT / "build" / "plots" / "venv"
-PYTHON_NEEDED = (3, 15)  # the version for which the requirements are pinned
 
 # Color, marker and line of each series. They can be told apart without color vision.
 STYLES = (("#d55e00", "s", "--"), ("#0072b2", "o", "-"), ("#009e73", "^", ":"))
@@ -46,8 +43,6 @@ def install() -> None:
     installed = VENV / "requirements.txt"
     if installed.is_file() and installed.read_bytes() == REQUIREMENTS.read_bytes():
         return
-    if sys.version_info < PYTHON_NEEDED:
-        sys.exit("plot.py: needs Python {}.{} or later as python3 on PATH".format(*PYTHON_NEEDED))
     print(f"installing matplotlib into {VENV}", file=sys.stderr)
     try:
         venv.create(VENV, clear=True, with_pip=True)

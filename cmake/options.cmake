@@ -19,6 +19,7 @@ option(GOSSIPOD_SIM "The simulator" ${GOSSIPOD_TESTS})
 option(GOSSIPOD_FUZZ "Fuzz targets (needs Clang)" OFF)
 option(GOSSIPOD_BENCH "Benchmarks" OFF)
 option(GOSSIPOD_WERROR "Warnings are errors" OFF)
+option(GOSSIPOD_STATIC_RUNTIME "Link libstdc++ statically, for hosts without the compiler" OFF)
 option(GOSSIPOD_EXCEPTIONS "Build with exceptions and RTTI" ON)
 set(GOSSIPOD_SANITIZE "" CACHE STRING "Sanitizers: address;undefined or thread")
 
@@ -56,6 +57,8 @@ if(GOSSIPOD_EXAMPLES OR GOSSIPOD_TESTS)
 endif()
 
 set(CMAKE_C_STANDARD 23)
+set(CMAKE_C_STANDARD_REQUIRED ON)
+set(CMAKE_C_EXTENSIONS OFF)
 set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # there are none, and scanning prevents unity builds
@@ -63,6 +66,17 @@ set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
 set(CMAKE_CXX_VISIBILITY_PRESET hidden)
 set(CMAKE_VISIBILITY_INLINES_HIDDEN ON)
+
+# Clang uses the newest GCC library that it finds, which may be too old.
+if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
+  include(CheckIncludeFileCXX)
+  check_include_file_cxx(print GOSSIPOD_HAS_CXX23_LIBRARY)
+  if(NOT GOSSIPOD_HAS_CXX23_LIBRARY)
+    unset(GOSSIPOD_HAS_CXX23_LIBRARY CACHE)
+    message(FATAL_ERROR "gossipod needs a C++23 standard library, such as that of GCC 16. Add "
+      "--gcc-install-dir=<folder> to CMAKE_CXX_FLAGS. See docs/building.md")
+  endif()
+endif()
 
 # Everything of ours is compiled with these; users' targets are not touched.
 add_library(gossipod_options INTERFACE)
@@ -74,6 +88,13 @@ target_compile_options(gossipod_options INTERFACE -fmacro-prefix-map=${PROJECT_S
 # Lets the linker drop unused code with --gc-sections.
 target_compile_options(gossipod_options INTERFACE
   "$<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:-ffunction-sections;-fdata-sections>")
+# The runtime's symbols stay hidden, because the process may load the system's libstdc++ too. The
+# unwinder stays shared, because exceptions pass between both; -lgcc supplies the helpers that an
+# older libgcc_s lacks.
+set(gossipod_runtime_options "")
+if(GOSSIPOD_STATIC_RUNTIME AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  set(gossipod_runtime_options -static-libstdc++ LINKER:--exclude-libs,libstdc++.a -lgcc)
+endif()
 if(NOT GOSSIPOD_EXCEPTIONS)
   target_compile_options(gossipod_options INTERFACE -fno-exceptions -fno-rtti)
 endif()

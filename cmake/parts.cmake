@@ -23,21 +23,10 @@ elseif(GOSSIPOD_COMMAND)
 endif()
 if(GOSSIPOD_TESTS)
   gossipod_need(GTest libgtest-dev "Without tests: -DGOSSIPOD_TESTS=OFF")
-endif()
-if(GOSSIPOD_TESTS AND NOT GOSSIPOD_SANITIZE)
-  # The first Python on PATH may be a virtual environment without cffi.
-  function(gossipod_has_cffi result python)
-    execute_process(COMMAND ${python} -c "import cffi, sys; sys.exit(sys.version_info < (3, 11))"
-      RESULT_VARIABLE status OUTPUT_QUIET ERROR_QUIET)
-    if(NOT status EQUAL 0)
-      set(${result} FALSE PARENT_SCOPE)
-    endif()
-  endfunction()
-  find_program(GOSSIPOD_SYSTEM_PYTHON python3 VALIDATOR gossipod_has_cffi)
-  if(NOT GOSSIPOD_SYSTEM_PYTHON)
-    string(APPEND gossipod_missing "\n  * Python 3.11 with cffi (Debian: python3-cffi). "
-      "Without tests: -DGOSSIPOD_TESTS=OFF")
-  endif()
+  gossipod_need(Python3 python3 "Without tests: -DGOSSIPOD_TESTS=OFF" 3.15)
+  # Some tests need packages from PyPI. They use this interpreter and depend on this target.
+  set(GOSSIPOD_SYSTEM_PYTHON ${PROJECT_SOURCE_DIR}/build/python/venv/bin/python)
+  add_custom_target(gossipod_venv COMMAND ${PROJECT_SOURCE_DIR}/python/venv.sh >/dev/null)
 endif()
 find_package(Threads REQUIRED)
 find_package(PkgConfig QUIET)
@@ -45,10 +34,10 @@ find_package(PkgConfig QUIET)
 # gossipod_part(CARES <found> <the dependency, its purpose and its package>)
 #
 # Declares an optional component. The option GOSSIPOD_CARES requires it, and GOSSIPOD_WITH_CARES
-# says whether it is built. AUTO, which existing build directories have cached, means ON.
+# says whether it is built.
 function(gossipod_part part found dependency)
   string(TOUPPER "${GOSSIPOD_${part}}" wanted)
-  if(NOT wanted MATCHES "^(AUTO|ON|YES|TRUE|Y|1|OFF|NO|FALSE|N|0)$")
+  if(NOT wanted MATCHES "^(ON|YES|TRUE|Y|1|OFF|NO|FALSE|N|0)$")
     message(FATAL_ERROR "GOSSIPOD_${part} is \"${GOSSIPOD_${part}}\"; it must be ON or OFF")
   endif()
   set(GOSSIPOD_WITH_${part} OFF PARENT_SCOPE)
@@ -100,6 +89,9 @@ gossipod_part(ASIO ${asio_found} "Asio, for the backend that also runs where io_
 (Debian: libasio-dev; elsewhere: -DGOSSIPOD_ASIO_INCLUDE=<folder>)")
 if(GOSSIPOD_WITH_ASIO)
   target_include_directories(gossipod_options SYSTEM INTERFACE ${GOSSIPOD_ASIO_INCLUDE})
+  # Asio 1.22 does not detect Clang's coroutines.
+  target_compile_definitions(gossipod_options INTERFACE
+    $<$<CXX_COMPILER_ID:Clang>:ASIO_HAS_CO_AWAIT=1>)
 endif()
 
 set(GOSSIPOD_WITH_OUTLETS OFF)

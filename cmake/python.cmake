@@ -2,13 +2,13 @@
 #
 # pip configures with GOSSIPOD_PYTHON and installs the component "python". In a build with tests,
 # the `python` directory can be imported directly.
-option(GOSSIPOD_PYTHON "Build the Python package (needs Python 3 with cffi)" OFF)
+option(GOSSIPOD_PYTHON "Build the Python package (needs Python 3.15 with cffi)" OFF)
 if(NOT GOSSIPOD_PYTHON AND (NOT GOSSIPOD_TESTS OR GOSSIPOD_SANITIZE))
   return()
 endif()
 
 if(GOSSIPOD_PYTHON)
-  find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+  find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
   set(python ${Python3_EXECUTABLE})
 else()
   set(python ${GOSSIPOD_SYSTEM_PYTHON})
@@ -27,6 +27,9 @@ add_custom_command(OUTPUT ${package}/libgossipod.so
   VERBATIM)
 add_custom_target(gossipod_python
   DEPENDS ${package}/_declarations.py ${package}/libgossipod.so gossipod::shared)
+if(NOT GOSSIPOD_PYTHON)
+  add_dependencies(gossipod_python gossipod_venv)
+endif()
 
 file(MAKE_DIRECTORY ${package})
 if(GOSSIPOD_PYTHON)

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 venv=$PWD/build/python/venv
-wanted=$(cat python/requirements.txt tools/requirements.txt)
+wanted=$(python3 --version && cat python/requirements.txt tools/requirements.txt)
 
 if [ "$(cat "$venv/installed" 2>/dev/null)" != "$wanted" ]; then
   {

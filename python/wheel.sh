@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# wheel.sh [FOLDER]: builds a wheel for all versions of Python 3 and a source distribution. They
-# replace older ones in FOLDER (default: build/python/dist).
+# wheel.sh [FOLDER]: builds a wheel for Python 3.15 and later, and a source distribution.
+# They replace older ones in FOLDER (default: build/python/dist).
 #
 # The wheel bundles libraries such as OpenSSL, so rebuild it when they get security fixes. It
 # requires a C library at least as new as that of the build machine.
@@ -27,8 +27,6 @@ rm -rf "$sources"
 mkdir -p "$sources"
 tar -xzf "$made"/*.tar.gz --strip-components=1 -C "$sources"
 export CMAKE_BUILD_PARALLEL_LEVEL=${JOBS:-$(nproc)}
-# The C++ runtime of a recent compiler is newer than any that a manylinux wheel may depend on.
-export LDFLAGS="${LDFLAGS:-} -static-libstdc++"
 quietly python -m build --no-isolation --wheel --outdir "$made" "$sources"
 quietly auditwheel repair --strip --wheel-dir "$made/repaired" "$made"/*.whl
 

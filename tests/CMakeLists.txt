@@ -12,7 +12,6 @@ if(GOSSIPOD_WITH_IO_URING)
   list(APPEND gossipod_bodies io_uring)
 endif()
 
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 # A command prefix that lets a script import the package tests/support.
 set(with_support env PYTHONPATH=${CMAKE_CURRENT_SOURCE_DIR})
 set(run_python ${with_support} ${Python3_EXECUTABLE} -B)

@@ -1,12 +1,14 @@
 #!/usr/bin/env bash
 # bare.sh [--with <package,...>] <Debian release> <make target ...>: runs the targets in order on a
-# new Debian that has only git and make, and prints the time that each took. Needs root.
+# new Debian that has only git, make and this machine's toolchain, and prints the time that each
+# took. Needs root.
 #
 #   tools/bare.sh trixie demo test
 #
 # The system gets a clone of this checkout with its uncommitted changes to tracked files, the
-# compiler cache, and the variables JOBS, GOSSIPOD_WERROR, GOSSIPOD_SKIPS and http_proxy. It has its
-# own mount and PID namespaces, so nothing outlives it. ctest's logs go to build/bare/<release>.
+# compiler cache, the trusted certificates for pip, and the variables JOBS, GOSSIPOD_WERROR,
+# GOSSIPOD_SKIPS, PIP_INDEX_URL and http_proxy. It has its own mount and PID namespaces, so nothing
+# outlives it. ctest's logs go to build/bare/<release>.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
@@ -50,12 +52,34 @@ isolated() {
   wait $!
 }
 
-# enter <system> <cache> <command ...>. With chroot the kernel would refuse the user namespaces that
-# some tests create, so this uses pivot_root.
+# GCC, CMake and Python keep their paths, so that the compiler cache serves both systems. What apt
+# installed in /usr is not lent; tools/deps.sh installs that.
+lend_toolchain() {
+  local name prefix runtime
+  runtime=$(realpath "$(g++ -print-file-name=libstdc++.so)")
+  for prefix in "$(g++ -print-search-dirs | sed -n 's/^install: //p')../../../.." \
+    "$(dirname "$(realpath "$(command -v cmake)")")/.." \
+    "$(python3 -c 'import sys; print(sys.base_prefix)')"; do
+    prefix=$(realpath "$prefix")
+    if [ "$prefix" != /usr ]; then toolchain+=$prefix:; fi
+  done
+  for name in cc c++ gcc g++ cmake ctest; do
+    if [[ $(command -v $name) != /usr/bin/* ]]; then
+      cp --archive "$(command -v $name)" "$system/usr/local/bin"
+    fi
+  done
+  ln -s "$(realpath "$(python3 -c 'import sys; print(sys.executable)')")" \
+    "$system/usr/local/bin/python3"
+  dirname "$runtime" >"$system/etc/ld.so.conf.d/00-toolchain.conf"
+}
+
+# enter <system> <cache> <prefix:...> <command ...>. With chroot the kernel would refuse the user
+# namespaces that some tests create, so this uses pivot_root.
 enter() {
-  local folder=$PWD
+  local folder=$PWD prefix
   mount --bind "$1" "$1"
   cd "$1"
+  for prefix in ${3//:/ }; do mount --mkdir --bind -o ro "$prefix" ".$prefix"; done
   mount -t proc proc proc
   mount -t sysfs -o ro sysfs sys
   mount --rbind /dev dev
@@ -64,8 +88,9 @@ enter() {
   pivot_root . mnt
   umount --lazy /mnt
   cd "$folder"
+  ldconfig
   TIMEFORMAT="$label: %0R s elapsed; CPU: %0U s user, %0S s system"
-  time "${@:3}"
+  time "${@:4}"
 }
 
 echo "=== creating a bare $release with $packages"
@@ -75,15 +100,20 @@ if ! isolated mmdebstrap --variant=minbase --include="$packages" \
   exit 1
 fi
 cp /etc/hosts "$system/etc/hosts"  # an installer or a container engine would write it
+cp /etc/ssl/certs/ca-certificates.crt "$system/etc/pip.crt"
+toolchain=""
+lend_toolchain
 git -c advice.detachedHead=false clone --quiet --no-hardlinks . "$clone"
 git diff-index --patch --binary HEAD | git -C "$clone" apply --index --allow-empty
 
-environment=(HOME=/root PATH=/usr/sbin:/usr/bin:/sbin:/bin CCACHE_DIR=/var/cache/ccache)
-for name in JOBS GOSSIPOD_WERROR GOSSIPOD_SKIPS http_proxy; do
+environment=(HOME=/root PATH=/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin PIP_CERT=/etc/pip.crt
+  CCACHE_DIR=/var/cache/ccache)
+for name in JOBS GOSSIPOD_WERROR GOSSIPOD_SKIPS PIP_INDEX_URL http_proxy; do
   if [ -n "${!name:-}" ]; then environment+=("$name=${!name}"); fi
 done
 for target in "$@"; do
   echo "=== make $target on bare $release"
   isolated env -i "${environment[@]}" label="make $target on bare $release" \
-    bash -ec "$(declare -f enter); enter \"\$@\"" bare "$system" "$cache" make "$target"
+    bash -ec "$(declare -f enter); enter \"\$@\"" bare "$system" "$cache" "$toolchain" \
+    make "$target"
 done

@@ -31,7 +31,7 @@ WANTED = 95.0
 
 def tool(name):
     """LLVM's tool of the release that the compiler is of."""
-    return subprocess.run(["clang++", f"-print-prog-name={name}"], check=True, text=True,
+    return subprocess.run(["clang++-22", f"-print-prog-name={name}"], check=True, text=True,
                           capture_output=True).stdout.strip()
 
 

@@ -20,12 +20,10 @@ if command -v ccache >/dev/null; then
   if [ -f "$settings" ]; then export CCACHE_CONFIGPATH=$settings; fi
 fi
 
-# Packages can depend only on the runtime of Debian's own compiler, not on one installed elsewhere.
-export PATH=/usr/sbin:/usr/bin:/sbin:/bin:$PATH
-
+# tools/deps.sh checks the build dependencies, because the toolchain need not come from apt.
 started=$SECONDS
-if ! (cd "$tree" && dpkg-buildpackage --build=binary --no-sign --jobs="${JOBS:-$(nproc)}") \
-  >"$log" 2>&1; then
+if ! (cd "$tree" && dpkg-buildpackage --build=binary --no-sign --no-check-builddeps \
+  --jobs="${JOBS:-$(nproc)}") >"$log" 2>&1; then
   tail -n 100 "$log" >&2
   echo "building the packages failed; the full log is in build/deb/build.log" >&2
   exit 1

@@ -16,12 +16,13 @@ project=$(dirname "$0")/..
 #
 # The apt column holds alternatives, a|b, each with an optional minimum version. Any of them is
 # accepted if installed; otherwise the first that apt offers is installed. In a name, # stands for
-# the highest version number, and {clang} for the major version of that package. If the program is
-# on PATH and new enough, the package is not needed.
+# the highest version number. If the program is on PATH and new enough, the package is not needed.
 packages() {
   cat <<'LIST'
-build g++>=12             c++          gxx            the compiler; $CXX replaces it
-build cmake>=3.25         cmake        cmake          the build
+build g++>=16             c++          gxx            the compiler; $CXX replaces it
+build libc6-dev           -            -              for a compiler that is not Debian's
+build binutils            ar           -              the same
+build cmake>=4.4          cmake        cmake          the build
 build ninja-build         ninja        ninja          what CMake drives
 build pkg-config          pkg-config   pkg-config     finds c-ares, liburing and RE2
 build libasio-dev         -            asio           the Asio backend; headers only
@@ -33,26 +34,25 @@ build libre2-dev          -            re2            filters of Serf's queries
 build libboost-dev>=1.77|libboost#-dev>=1.74 - libboost-headers  Beast; Boost.Asio in make check
 build zlib1g-dev          -            zlib           CRC-32
 build libcli11-dev        -            cli11          the command's options
-build libfmt-dev          -            fmt            the command's output
 build nlohmann-json3-dev  -            nlohmann_json  the command's --json; golden vectors
 deb   debhelper           dh           -              make deb
-demo  python3>=3.11       python3      python         make demo-page
+demo  python3>=3.15       python3      python         make demo-page
 test  libgtest-dev        -            gtest          GoogleTest
 test  git                 git          -              tests of the project's tools
-test  python3>=3.11       python3      python         tools and tests
-test  python3-cffi        -            cffi           the Python package, in a build for tests
+test  python3>=3.15       python3      python         tools and tests
+test  python3-venv        ensurepip    -              cffi and other packages from PyPI
+test  ca-certificates     -            -              PyPI and Go modules use TLS
 test  openssl             openssl      openssl        certificates for tests
 test  ccache              -            -              compiler cache; optional without apt
 docs  doxygen             doxygen      -              make reference
-check clang-format        clang-format -              make format
+check clang-format-22     -            -              make format
 check groff-base          groff        -              checks the man page
-check clang>=14           clang++      clangxx        fuzz targets, and more warnings
-check libclang-rt-{clang}-dev -        -              libFuzzer and the sanitizers of that Clang
-check clang-tidy          clang-tidy   -              make lint
+check clang-22            -            clangxx        fuzz targets, and more warnings
+check libclang-rt-22-dev  -            -              libFuzzer and the sanitizers of that Clang
+check clang-tidy-22       -            -              make lint
 check node-typescript     tsc          -              make lint: the types of the status page
-check abigail-tools       abidiff      -              the ABI checks
-check python3-venv        -            -              make lint: ruff and mypy, from PyPI
-check llvm                llvm-cov     -              llvm-symbolizer; make coverage
+check abigail-tools       abidiff      -              the check of the C ABI
+check llvm-22             -            -              llvm-symbolizer; make coverage
 check golang-go           -            -              builds the memberlist peer
 check golang-github-hashicorp-memberlist-dev - -      that peer's library
 check nftables            nft          -              packet loss and network partitions
@@ -70,15 +70,12 @@ check bind9-dnsutils      dig          -              queries the agent's DNS
 check curl                curl         -              requests on the agent's Unix socket
 check chromium            -            -              shows the status page
 check chromium-driver     -            -              drives it
-check python3-selenium    -            -              the same
 check fonts-dejavu-core   -            -              fonts for its screenshots
-check python3-yaml        -            -              reads the Compose and Kubernetes files
+check libfmt-dev          -            fmt            gossipod/fmt.h
 check libspdlog-dev       -            spdlog         gossipod/spdlog.h
-check ca-certificates     -            -              Go modules and PyPI use TLS
 slow  systemd-container   systemd-nspawn -            boots systemd in make check-slow
 bare  mmdebstrap          mmdebstrap   -              a bare Debian: tools/bare.sh, make deb-check
 bare  ccache              ccache       -              its cache is shared with the bare system
-ports python3-venv        -            -              tools/ports.sh: Zig, from PyPI
 ports qemu-user           qemu-aarch64 -              runs programs of other architectures
 bench pngquant            pngquant     -              compresses the picture of the status page
 bench libbenchmark-dev    -            benchmark      Google Benchmark
@@ -92,8 +89,8 @@ bench iproute2            ip           -              the network namespace for 
 kube  -                   -            kubernetes-server  checks the manifests in make nightly
 kube  -                   -            kubernetes-client  the same
 kube  -                   -            etcd           the same
-plots python3>=3.11       python3      -              bench/plot.py and bench/run.py
-plots python3-venv        -            -              its matplotlib, from PyPI
+plots python3>=3.15       python3      -              bench/plot.py and bench/run.py
+plots python3-venv        ensurepip    -              its matplotlib, from PyPI
 plots ca-certificates     -            -              PyPI and Go modules use TLS
 LIST
 }
@@ -119,6 +116,7 @@ is_new_enough() {
 # has_program <program> <name[>=minimum]>
 has_program() {
   local words=$1
+  if [ "$1" = ensurepip ]; then python3 -c 'import ensurepip' 2>/dev/null && return; fi
   if [ "$1" = c++ ]; then words=${CXX:-c++}; fi
   [ "$1" != - ] && command -v "${words%% *}" >/dev/null || return 1
   [[ $2 == *'>='* ]] || return 0
@@ -151,11 +149,6 @@ choose() {
     pattern=${alternative%>=*}
     pattern=${pattern//+/[+]}
     pattern=${pattern//[#]/[0-9.]+}
-    if [[ $pattern =~ \{(.*)\} ]]; then
-      read -r name version <<<"$(installed "${BASH_REMATCH[1]}" && offered "${BASH_REMATCH[1]}")"
-      version=${version#*:}
-      pattern=${pattern/\{*\}/${version%%.*}}
-    fi
     while read -r name version; do
       if is_new_enough "$version" "$alternative"; then
         echo "$name"
@@ -177,7 +170,7 @@ install_with_apt() {
 
   if [ "$(id -u)" != 0 ]; then
     fail "packages are missing. To install them: sudo tools/deps.sh $group" \
-      "${missing[@]%%[>|]*}" "(To try without them, set GOSSIPOD_DEPS=skip; see docs/building.md.)"
+      "${missing[@]%%|*}" "(To try without them, set GOSSIPOD_DEPS=skip; see docs/building.md.)"
   fi
 
   log=$(mktemp)

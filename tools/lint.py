@@ -26,7 +26,7 @@ RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a ne
 EXEMPT = tuple(f"tests/released/{name}" for name in (
     "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
 MOVED = "tools/moved_code.txt"
-C = ("--", "-x", "c", "-std=c99", "-Iinclude")  # flags for a header that C code includes too
+C = ("--", "-x", "c", "-std=c23", "-Iinclude")  # flags for a header that C code includes too
 # clang-tidy runs once for each of these trees (the first match counts), and once per other folder.
 JOINED = ("src/app/", "src/", "sim/", "tests/unit/")
 ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
@@ -203,9 +203,9 @@ def repeats(words: list[str]) -> bool:
 def clang_tidy(root: Path, names: list[str]) -> bool:
     if not names:
         return True
-    tool = shutil.which("clang-tidy")
+    tool = shutil.which("clang-tidy-22")
     if tool is None:
-        raise SetupError("clang-tidy is not installed; see tools/deps.sh")
+        raise SetupError("clang-tidy-22 is not installed; see tools/deps.sh")
     folder = root / "build" / "lint"
     # A separate build tree, because clang-tidy cannot read GCC's precompiled headers.
     made = subprocess.run(

@@ -33,8 +33,8 @@ export PATH=$prefix/bin:$PATH CC=$prefix/bin/gcc CXX=$prefix/bin/g++
 export CMAKE_PREFIX_PATH=$prefix GOSSIPOD_DEPS=skip
 make demo
 make test
-tools/build.sh dev asio_kinds libraries released_adapters
-ctest --test-dir build/dev --output-on-failure -R '^(asio_kinds|libraries|released_adapters)'
+tools/build.sh dev asio_kinds libraries
+ctest --test-dir build/dev --output-on-failure -R '^(asio_kinds|libraries)'
 
 rm -r build/release
 CC=$prefix/bin/clang CXX=$prefix/bin/clang++ make demo

@@ -64,6 +64,7 @@ class Programs:
             "certificates": self.folder / "bench" / "certificates",
             "chitchat": self.folder / "chitchat" / "release" / "measure_chitchat",
             "python": self.folder / "venv" / "bin" / "python",
+            "selenium": source / "build" / "python" / "venv" / "bin" / "python",
             "serf": Path(shutil.which("serf") or "serf")}
         self.versions: dict[str, str] = {}
         self.missing: dict[str, str] = {}  # the reason, by name
@@ -73,7 +74,8 @@ class Programs:
         steps = {"memberlist": self.build_memberlist, "chitchat": self.build_chitchat,
                  "python": self.install_package, "serf": self.find_serf,
                  "packet": self.write_packet, "alertmanager": self.build_alertmanager,
-                 "certificates": self.write_certificates}
+                 "certificates": self.write_certificates,
+                 "selenium": lambda: build(self.source / "python" / "venv.sh")}
         for name in sorted(names):
             reason = steps[name]() if name in steps else ""
             if reason or not self.paths[name].exists():

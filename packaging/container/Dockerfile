@@ -1,12 +1,13 @@
 # Build it in the repository's root:
 #   docker build -f packaging/container/Dockerfile -t gossipod .
-FROM debian:trixie-slim AS build
+FROM gcc:16-trixie AS build
+RUN apt-get update && apt-get install -y --no-install-recommends pipx \
+ && pipx install --global 'cmake>=4.4'
 WORKDIR /src
 COPY tools/deps.sh tools/
 RUN tools/deps.sh build
 COPY . .
-RUN cmake --preset release -DGOSSIPOD_EXAMPLES=OFF -DGOSSIPOD_ASIO=ON -DGOSSIPOD_CARES=ON \
-      -DGOSSIPOD_RE2=ON -DGOSSIPOD_TLS=ON -DGOSSIPOD_OUTLETS=ON \
+RUN cmake --preset release -DGOSSIPOD_EXAMPLES=OFF -DGOSSIPOD_STATIC_RUNTIME=ON \
  && cmake --build build/release --target gossipod_command --parallel "$(nproc)" \
  && install -s build/release/bin/gossipod /gossipod
 # Lists the packages of the shared libraries that the program needs.

@@ -7,7 +7,6 @@
 if(GOSSIPOD_SANITIZE)
   return()  # whether the suite notices is no question of sanitizers
 endif()
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 set(faults_json ${CMAKE_CURRENT_SOURCE_DIR}/faults.json)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${faults_json})
 file(READ ${faults_json} faults)

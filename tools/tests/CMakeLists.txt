@@ -1,6 +1,5 @@
 # Checks that need no compiler (project rules, formatting, documentation), and tests of the
 # project's own tools.
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
 
 function(gossipod_tool_test name script)
   set(root ${PROJECT_SOURCE_DIR})

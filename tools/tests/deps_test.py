@@ -89,17 +89,11 @@ class WithApt(System):
         self.assertRegex(output, r"REMOVED:\s+libboost1.71-dev")
         self.assertIn("remove is disabled", output)
 
-    def test_the_sanitizer_runtime_matches_clang(self):
-        self.system(offered={**DEBIAN_12, "clang": "1:19.0-63", "libclang-rt-19-dev": "1:19.1.7",
-                             "libclang-rt-22-dev": "1:22.1.0"})
-        self.deps("build")  # reads the package lists
-        self.assertIn("\nlibclang-rt-19-dev\n", self.deps("--list", "check"))
-
     def test_a_version_that_is_too_old_is_named_and_one_on_path_is_accepted(self):
-        self.system(without="g++", installed={"g++": "4:11.2.0-1"}, offered={"g++": "4:11.2.0-1"})
-        self.assertIn("g++>=12", self.deps("build", status=1))
-        self.program("g++-12", "echo 'g++-12 (Ubuntu 12.3.0-1ubuntu1~22.04) 12.3.0'")
-        self.env["CXX"] = "g++-12"
+        self.system(without="g++", installed={"g++": "4:15.2.0-1"}, offered={"g++": "4:15.2.0-1"})
+        self.assertIn("g++>=16", self.deps("build", status=1))
+        self.program("g++-16", "echo 'g++-16 (Ubuntu 16.1.0-1ubuntu1~26.04) 16.1.0'")
+        self.env["CXX"] = "g++-16"
         self.assertEqual("", self.deps("build"))
 
     def test_a_broken_source_does_not_stop_the_installation(self):
@@ -108,24 +102,24 @@ class WithApt(System):
         self.assertIn("1 newly installed", self.deps("build"))
 
     def test_other_users_are_given_the_command(self):
-        self.system(without="libfmt-dev")
+        self.system(without="libcli11-dev")
         self.program("id", "echo 1000")
         output = self.deps("build", status=1)
-        self.assertIn("sudo tools/deps.sh build\n  libfmt-dev\n", output)
+        self.assertIn("sudo tools/deps.sh build\n  libcli11-dev\n", output)
         self.assertIn("GOSSIPOD_DEPS=skip", output)
 
 
 class WithoutApt(System):
     def add_toolchain(self):
         self.env = {**os.environ, **self.env, "GOSSIPOD_DEPS": ""}
-        for name in ("cmake", "ninja", "pkg-config", os.environ.get("CXX", "c++").split()[0]):
+        for name in ("ar", "cmake", "ninja", "pkg-config", os.environ.get("CXX", "c++").split()[0]):
             if "/" not in name:
                 self.program(name, f'PATH="{os.environ["PATH"]}"; exec {name} "$@"')
 
     def test_all_missing_programs_are_listed(self):
-        self.program("cmake", "echo cmake version 3.9.1")
+        self.program("cmake", "echo cmake version 4.3.10")
         output = self.deps("build", status=1)
-        for name in ("c++", "cmake>=3.25", "ninja", "pkg-config"):
+        for name in ("c++", "cmake>=4.4", "ninja", "pkg-config"):
             self.assertIn(name, output)
 
     def test_it_goes_on_if_cmake_finds_the_libraries(self):
@@ -146,10 +140,10 @@ class WithoutApt(System):
         self.add_toolchain()
         hidden = self.folder / "hidden.cmake"
         hidden.write_text("".join(f"set(CMAKE_DISABLE_FIND_PACKAGE_{name} ON)\n"
-                                  for name in ("OpenSSL", "fmt")))
+                                  for name in ("OpenSSL", "nlohmann_json")))
         self.env["CMAKE_TOOLCHAIN_FILE"] = str(hidden)
         output = self.deps("build", status=1)
-        self.assertRegex(output, r"OpenSSL 3 .*\n.*fmt ")
+        self.assertRegex(output, r"OpenSSL 3 .*\n.*nlohmann_json ")
         self.assertNotIn("CLI11", output)
 
     def test_the_check_can_be_turned_off(self):

@@ -11,7 +11,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 PROJECT = """
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(sample NONE)
 add_custom_command(OUTPUT built COMMAND ${CMAKE_COMMAND} -E copy ${CMAKE_SOURCE_DIR}/source built
   DEPENDS source)

@@ -15,7 +15,7 @@ bool asked(const gossipod::Gossipod& node) {{
 
 def warnings(statement):
     done = subprocess.run(
-        ["clang++", "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", f"-I{ROOT / 'include'}",
+        ["clang++-22", "-std=c++20", "-fsyntax-only", "-Wall", "-Wextra", f"-I{ROOT / 'include'}",
          "-x", "c++", "-"],
         input=PROGRAM.format(statement=statement), capture_output=True, text=True, check=False,
         timeout=120)

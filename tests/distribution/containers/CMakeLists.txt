@@ -2,7 +2,9 @@
 if(NOT GOSSIPOD_WITH_OUTLETS OR NOT GOSSIPOD_WITH_CARES)
   return()
 endif()
-set(Python3_EXECUTABLE /usr/bin/python3)  # the one that has Debian's python3-yaml
+set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has PyYAML
+add_dependencies(tests_interop gossipod_venv)
+add_dependencies(tests_packages gossipod_venv)
 
 gossipod_agent_test(interop_containers interop container_test.py)
 gossipod_agent_test(packages_kubernetes packages api_server_test.py)

@@ -22,7 +22,7 @@ if(NOT GOSSIPOD_SANITIZE)
   set_tests_properties(packages_cache_fetched PROPERTIES LABELS packages)
   set_tests_properties(builds_tutorial PROPERTIES LABELS builds)
 
-  add_test(NAME packages_install_clang COMMAND ${installed} --compiler clang++
+  add_test(NAME packages_install_clang COMMAND ${installed} --compiler clang++-22
     Install.test_cmake_shared Install.test_cmake_static)
   add_test(NAME packages_configure
     COMMAND ${run_python} ${here}/configure_test.py --cmake ${CMAKE_COMMAND})

@@ -67,16 +67,17 @@ class Configure(unittest.TestCase):
     def test_a_missing_library_is_refused_unless_disabled(self):
         packages = {"IO_URING": "liburing-dev", "CARES": "libc-ares-dev", "RE2": "libre2-dev"}
         off = [f"-DGOSSIPOD_{part}=OFF" for part in packages]
-        for how in ([], ["-DGOSSIPOD_PYTHON=ON"], EMBEDDED,
-                    [f"-DGOSSIPOD_{part}=AUTO" for part in packages]):
+        for how in ([], ["-DGOSSIPOD_PYTHON=ON"], EMBEDDED):
             with self.subTest(how):
                 self.assert_refused([*packages.values(), *off], "--fresh", *how,
                                     env=self.without_modules())
         self.assert_configures(*off, env=self.without_modules())
 
-    def test_a_cached_auto_builds_the_part(self):
-        self.assert_configures("-DGOSSIPOD_RE2=AUTO")
-        self.assertIn("re2", (self.folder / "build" / "gossipod.pc").read_text())
+    def test_an_older_compiler_is_refused(self):
+        for compiler, macro in (("g++", "__GNUC__=15"), ("clang++-22", "__clang_major__=21")):
+            with self.subTest(compiler):
+                self.assert_refused(["needs GCC 16 or Clang 22"], "--fresh", env={
+                    "CXX": f"{compiler} -U{macro.split('=')[0]} -D{macro}"})
 
     def test_the_tutorial_lists_every_package_that_the_library_needs(self):
         _, output = self.configure(*NO_HEADERS, "-DCMAKE_DISABLE_FIND_PACKAGE_OpenSSL=ON",
@@ -147,7 +148,7 @@ class Configure(unittest.TestCase):
         project = self.folder / "project"
         project.mkdir(exist_ok=True)
         (project / "CMakeLists.txt").write_text(
-            "cmake_minimum_required(VERSION 3.25)\nproject(finder LANGUAGES CXX)\n"
+            "cmake_minimum_required(VERSION 4.4)\nproject(finder LANGUAGES CXX)\n"
             f"find_package(gossipod {how})\n"
             'message(STATUS "found: ${gossipod_FOUND}; ${gossipod_NOT_FOUND_MESSAGE}")\n'
             f"{then}\n", encoding="utf-8")

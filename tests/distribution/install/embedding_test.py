@@ -79,7 +79,7 @@ class Embedding(unittest.TestCase):
         """add_subdirectory, with Clang. gossipod is installed only on request."""
         tree = self.folder / "tree"
         build("embedded", tree, f"-DGOSSIPOD={ROOT}", "-DBUILD_SHARED_LIBS=ON",
-              "-DCMAKE_CXX_COMPILER=clang++")
+              "-DCMAKE_CXX_COMPILER=clang++-22")
         run(tree / "consumer")
         self.assertEqual([f"libgossipod.so.{VERSION}", "libpart.a"], made(tree))
 

@@ -3,7 +3,7 @@
 #
 # Runs the port without vcpkg, using mocks of its documented functions, for one build type. The
 # resulting package is in FOLDER/packages.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 set(PORT gossipod)
 set(CURRENT_PORT_DIR ${PORT_DIR})
 set(CURRENT_PACKAGES_DIR ${FOLDER}/packages)

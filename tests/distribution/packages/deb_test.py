@@ -1,11 +1,12 @@
 #!/usr/bin/env python3
 """deb_test.py here|fresh: the Debian packages can be installed, used and removed cleanly.
 
-here    in an overlay on this system, which already has all dependencies
-fresh   in a minimal Debian with only a compiler: apt installs the dependencies, and lintian must
-        report nothing
+here    in an overlay on this system, which has the toolchain and all dependencies
+fresh   in a minimal Debian with only its own C compiler: apt installs the dependencies, and
+        lintian must report nothing
 """
 
+import os
 import re
 import shutil
 import socket
@@ -22,16 +23,7 @@ from support.waiting import wait_until
 CONSUMER = Path(__file__).resolve().parent / "consumer"
 DEB = ROOT / "build" / "deb"
 PACKAGES = re.findall(r"^Package: (.*)", (ROOT / "debian" / "control").read_text("utf-8"), re.M)
-FRESH = ("g++", "cmake", "ninja-build", "pkg-config", "lintian")
-
-
-def fresh_system(folder):
-    """Creates a Debian system of the release that the packages were built for."""
-    text = Path("/etc/os-release").read_text(encoding="utf-8")
-    release = re.search(r"^VERSION_CODENAME=(\w+)$", text, re.M).group(1)
-    subprocess.run(["mmdebstrap", "--variant=minbase", f"--include={','.join(FRESH)}", release,
-                    folder], check=True)
-    return folder
+FRESH = ("gcc", "pkg-config", "lintian")
 
 
 def is_listening(port):
@@ -50,7 +42,10 @@ class Packages(unittest.TestCase):
         folder = DEB / "root"
         folder.mkdir(exist_ok=True)
         root.mount("-t", "tmpfs", "none", folder)
-        self.root = root.Root(fresh_system(folder / "fresh") if is_fresh else "/", folder)
+        self.root = root.Root(
+            root.minimal_debian(folder / "fresh", *FRESH) if is_fresh else "/", folder)
+        if not is_fresh:  # finds the toolchain
+            self.root.search_path = os.environ["PATH"]
         files = [next(DEB.glob(f"{name}_*.deb")) for name in PACKAGES]
         for file in files:
             shutil.copy(file, self.root.path / "tmp")
@@ -58,9 +53,13 @@ class Packages(unittest.TestCase):
 
         self.install([f"/tmp/{file.name}" for file in files], is_fresh)
         self.use_the_command()
-        self.build_with_cmake()
-        self.build_with_pkg_config()
-        if is_fresh:
+        self.build_with_pkg_config("gcc", "-std=c99", "member.c")
+        self.use_the_c_program("/tmp/consumer")
+        if not is_fresh:
+            self.build_with_cmake()
+            self.build_with_pkg_config("g++", "-std=c++20", "hello.cc")
+            self.use_the_programs("/tmp/consumer")
+        else:
             print(self.root.run("lintian", "--allow-root", "--fail-on", "error,warning",
                                 *[f"/tmp/{file.name}" for file in files]))
 
@@ -84,6 +83,9 @@ class Packages(unittest.TestCase):
 
     def use_the_programs(self, folder):
         self.assertIn("bert knows anna\n", self.root.run(f"{folder}/hello"))
+        self.use_the_c_program(folder)
+
+    def use_the_c_program(self, folder):
         anna, bert = steady_port(), steady_port()
         command = self.root.command(f"{folder}/member", "anna", f"127.0.0.1:{anna}")
         with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
@@ -115,12 +117,10 @@ class Packages(unittest.TestCase):
             self.root.run("cmake", "--build", build)
             self.use_the_programs(build)
 
-    def build_with_pkg_config(self):
-        sources = self.sources()
+    def build_with_pkg_config(self, compiler, standard, name):
+        source = Path(self.sources()) / name
         flags = self.root.run("pkg-config", "--cflags", "--libs", "gossipod").split()
-        self.root.run("g++", "-std=c++20", f"{sources}/hello.cc", "-o", f"{sources}/hello", *flags)
-        self.root.run("gcc", "-std=c99", f"{sources}/member.c", "-o", f"{sources}/member", *flags)
-        self.use_the_programs(sources)
+        self.root.run(compiler, standard, source, "-o", source.with_suffix(""), *flags)
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ if(GOSSIPOD_SANITIZE OR NOT GOSSIPOD_COMMAND)
 endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
-# A quick smoke test of the package that cmake/python.cmake lays out. It needs nothing from PyPI.
+# A quick smoke test of the package that cmake/python.cmake lays out.
 add_test(NAME integration_python COMMAND ${GOSSIPOD_SYSTEM_PYTHON} -B ${here}/smoke_test.py)
 set_tests_properties(integration_python PROPERTIES LABELS integration TIMEOUT 60
   ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)

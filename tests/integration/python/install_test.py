@@ -45,7 +45,7 @@ def python(tmp_path: Path, request: pytest.FixtureRequest) -> Iterator[Path]:
 
 def interpreters() -> list[str]:
     """All installed Python versions that the package supports."""
-    found = [path for minor in range(11, 30) if (path := shutil.which(f"python3.{minor}"))]
+    found = [path for minor in range(15, 30) if (path := shutil.which(f"python3.{minor}"))]
     works = [path for path in found if subprocess.run([path, "-c", ""], check=False,
                                                       capture_output=True).returncode == 0]
     return works or [sys.executable]

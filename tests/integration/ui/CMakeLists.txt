@@ -2,7 +2,8 @@
 if(NOT GOSSIPOD_WITH_OUTLETS)
   return()
 endif()
-set(Python3_EXECUTABLE /usr/bin/python3)  # the one that has Debian's python3-selenium
+set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has Selenium
+add_dependencies(tests_interop gossipod_venv)
 
 gossipod_agent_test(interop_page interop page_test.py --screenshots ${CMAKE_CURRENT_BINARY_DIR})
 gossipod_agent_test(interop_page_demo interop demo_test.py)

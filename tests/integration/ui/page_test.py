@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Tests the status page in Chromium, in a network namespace. Other arguments go to unittest."""
 
 import argparse

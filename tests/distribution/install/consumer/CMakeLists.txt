@@ -1,5 +1,5 @@
 # A user's project. -DKIND=shared or static chooses the library, -DSNIPPET one program's source.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES CXX)
 # Our headers have to be clean under the warnings of others, not only as "system headers".
 set(CMAKE_NO_SYSTEM_FROM_IMPORTED ON)

@@ -1,6 +1,6 @@
 # A project that has gossipod as a part, and installs a library of its own that links it. -DGOSSIPOD
 # is gossipod's folder; -DGOSSIPOD_URL a repository of it.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(embedding LANGUAGES CXX)
 add_compile_options(-Wall -Wextra -Wconversion $<$<BOOL:$ENV{GOSSIPOD_WERROR}>:-Werror>)
 

@@ -1,5 +1,5 @@
 # Uses the installed embedding project. -DKIND selects the static or shared gossipod library.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(third LANGUAGES CXX)
 find_package(gossipod REQUIRED COMPONENTS ${KIND})
 find_package(embedding REQUIRED)

@@ -1,5 +1,5 @@
 # The README's program with the shared and with the static library, and the C example.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(consumer LANGUAGES C CXX)
 
 if(STATIC)

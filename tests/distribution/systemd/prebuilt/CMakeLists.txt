@@ -1,5 +1,5 @@
 # Replaces the project's build in a copy of the tree: installs a command that is already built.
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 project(prebuilt NONE)
 
 install(PROGRAMS gossipod DESTINATION bin)
