@@ -52,34 +52,12 @@ isolated() {
   wait $!
 }
 
-# GCC, CMake and Python keep their paths, so that the compiler cache serves both systems. What apt
-# installed in /usr is not lent; tools/deps.sh installs that.
-lend_toolchain() {
-  local name prefix runtime
-  runtime=$(realpath "$(g++ -print-file-name=libstdc++.so)")
-  for prefix in "$(g++ -print-search-dirs | sed -n 's/^install: //p')../../../.." \
-    "$(dirname "$(realpath "$(command -v cmake)")")/.." \
-    "$(python3 -c 'import sys; print(sys.base_prefix)')"; do
-    prefix=$(realpath "$prefix")
-    if [ "$prefix" != /usr ]; then toolchain+=$prefix:; fi
-  done
-  for name in cc c++ gcc g++ cmake ctest; do
-    if [[ $(command -v $name) != /usr/bin/* ]]; then
-      cp --archive "$(command -v $name)" "$system/usr/local/bin"
-    fi
-  done
-  ln -s "$(realpath "$(python3 -c 'import sys; print(sys.executable)')")" \
-    "$system/usr/local/bin/python3"
-  dirname "$runtime" >"$system/etc/ld.so.conf.d/00-toolchain.conf"
-}
-
-# enter <system> <cache> <prefix:...> <command ...>. With chroot the kernel would refuse the user
-# namespaces that some tests create, so this uses pivot_root.
+# enter <system> <cache> <command ...>. With chroot the kernel would refuse the user namespaces that
+# some tests create, so this uses pivot_root.
 enter() {
-  local folder=$PWD prefix
+  local folder=$PWD
   mount --bind "$1" "$1"
   cd "$1"
-  for prefix in ${3//:/ }; do mount --mkdir --bind -o ro "$prefix" ".$prefix"; done
   mount -t proc proc proc
   mount -t sysfs -o ro sysfs sys
   mount --rbind /dev dev
@@ -88,9 +66,8 @@ enter() {
   pivot_root . mnt
   umount --lazy /mnt
   cd "$folder"
-  ldconfig
   TIMEFORMAT="$label: %0R s elapsed; CPU: %0U s user, %0S s system"
-  time "${@:4}"
+  time "${@:3}"
 }
 
 echo "=== creating a bare $release with $packages"
@@ -101,8 +78,7 @@ if ! isolated mmdebstrap --variant=minbase --include="$packages" \
 fi
 cp /etc/hosts "$system/etc/hosts"  # an installer or a container engine would write it
 cp /etc/ssl/certs/ca-certificates.crt "$system/etc/pip.crt"
-toolchain=""
-lend_toolchain
+tools/copy_toolchain.sh "$system"
 git -c advice.detachedHead=false clone --quiet --no-hardlinks . "$clone"
 git diff-index --patch --binary HEAD | git -C "$clone" apply --index --allow-empty
 
@@ -114,6 +90,5 @@ done
 for target in "$@"; do
   echo "=== make $target on bare $release"
   isolated env -i "${environment[@]}" label="make $target on bare $release" \
-    bash -ec "$(declare -f enter); enter \"\$@\"" bare "$system" "$cache" "$toolchain" \
-    make "$target"
+    bash -ec "$(declare -f enter); enter \"\$@\"" bare "$system" "$cache" make "$target"
 done

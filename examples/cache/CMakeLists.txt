@@ -9,7 +9,7 @@ if(GOSSIPOD_REPOSITORY)
     GIT_TAG 9c6e0c11e743972a485df7adda0031e80ed85aae)
   FetchContent_MakeAvailable(gossipod)
 else()
-  find_package(gossipod 0.16 REQUIRED)
+  find_package(gossipod 0.19 REQUIRED)
 endif()
 
 add_library(sharded_cache STATIC cache.cc)

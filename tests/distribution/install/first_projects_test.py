@@ -110,7 +110,7 @@ class Installed(Projects, unittest.TestCase):
     def build_tutorial(self, project, commands):
         (self.folder / "CMakeLists.txt").write_text(re.sub(
             r"(?s)include\(FetchContent.*MakeAvailable\(gossipod\)",
-            "find_package(gossipod 0.16 REQUIRED)", project))
+            "find_package(gossipod 0.19 REQUIRED)", project))
         self.shell(commands)
 
     def setUp(self):
@@ -132,16 +132,18 @@ class Fetched(Projects, unittest.TestCase):
     cache_options = '-DGOSSIPOD_REPOSITORY="$REPOSITORY"'
 
     def build_tutorial(self, project, commands):
-        """Builds on a bare Debian, which gets only the packages that the tutorial lists."""
+        """Builds on a bare Debian, which gets only the toolchain and the tutorial's packages."""
         (self.folder / "CMakeLists.txt").write_text(project)
         packages = code_block("library-packages")
         (self.folder / "steps").write_text(
             f"yes | {packages}cd /srv\nREPOSITORY=/repository\n{commands}")
         # --no-local also copies the objects that this repository borrows from another.
         hooks = ['git clone --quiet --no-local "$REPOSITORY" "$1/repository"', "sync-in . /srv",
-                 'chroot "$1" env -i PATH=/usr/sbin:/usr/bin sh -e /srv/steps', "sync-out /srv ."]
+                 f'{ROOT}/tools/copy_toolchain.sh "$1"',
+                 'chroot "$1" env -i PATH=/usr/local/bin:/usr/sbin:/usr/bin sh -e /srv/steps',
+                 "sync-out /srv ."]
         self.shell("unshare --mount --pid --fork --kill-child --mount-proc "
-                   "mmdebstrap --variant=minbase --include=sudo bookworm /dev/null "
+                   "mmdebstrap --variant=minbase --include=sudo,binutils bookworm /dev/null "
                    + shlex.join(f"--customize-hook={hook}" for hook in hooks))
 
 

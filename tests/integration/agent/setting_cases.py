@@ -105,6 +105,10 @@ class FrontEnds(unittest.TestCase):
             settings = effective("-config-file", base, config={"accept_transports": value})
             self.assertEqual(settings["accept_transports"], expected, value)
 
+    def test_a_round_number_keeps_its_digits(self):
+        settings = effective(config={"event_queue_bytes": 1000000})
+        self.assertEqual(settings["event_queue_bytes"], 1000000)
+
     def test_library_options_reach_the_running_agent(self):
         with Agent("a", config={"label": "blue"}) as a, \
                 Agent("b", "-join", a.address, env={"GOSSIPOD_LABEL": "blue"}), \

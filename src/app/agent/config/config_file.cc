@@ -39,7 +39,10 @@ std::string key_advice(const std::string& key) {
 // A library option's value as it would be typed after a flag.
 std::string option_text(const JsonValue& value) {
   if (value.kind == JsonKind::boolean) return value.number != 0 ? "true" : "false";
-  if (value.kind == JsonKind::number) return std::format("{}", value.number);
+  if (value.kind == JsonKind::number) {  // "{}" would turn 100000 into 1e+05
+    const bool whole = value.number == std::trunc(value.number);
+    return whole ? std::format("{:.0f}", value.number) : std::format("{}", value.number);
+  }
   std::string text = value.text;
   for (const JsonValue& item : value.items) text += (text.empty() ? "" : ",") + option_text(item);
   return text;
