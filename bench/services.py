@@ -40,7 +40,7 @@ class Backend(http.server.ThreadingHTTPServer):
     """Answers the checks, and reports when it first sends a path's new status."""
 
     class Handler(http.server.BaseHTTPRequestHandler):
-        server: "Backend"
+        server: Backend
 
         def do_GET(self) -> None:
             status = self.server.wanted.get(self.path, 200)

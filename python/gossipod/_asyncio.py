@@ -12,8 +12,6 @@ from gossipod import _batch_sending, _event_runs, _library
 from gossipod._core import (
     Core,
     Done,
-    E,
-    M,
     MemberOrName,
     ends_wait,
     leaves_gracefully,
@@ -34,7 +32,7 @@ from gossipod.state import Stamp, StateBatch
 EVENT_BATCH = 64  # yield to other tasks after this many events
 
 
-class AsyncCore(Core[E]):
+class AsyncCore[E](Core[E]):
     """The coroutines that Node and Serf share."""
 
     def _prepare(self) -> None:
@@ -172,7 +170,7 @@ class AsyncCore(Core[E]):
         if done.done():
             done.result().checked()
 
-    async def _wait_until(
+    async def _wait_until[M](
         self, members: Callable[[], M], condition: Callable[[M], object], timeout: float | None
     ) -> M:
         """Waits in slices, because a Serf member's status can change within an epoch."""
@@ -256,7 +254,7 @@ class AsyncCore(Core[E]):
         return loop
 
 
-class _Events(AsyncIterator[E]):
+class _Events[E](AsyncIterator[E]):
     def __init__(self, node: AsyncCore[E]) -> None:
         self._node = node
         self._taken = 0

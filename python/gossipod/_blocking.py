@@ -10,10 +10,7 @@ from gossipod import _batch_sending, _event_runs, _library
 from gossipod._core import (
     Core,
     Done,
-    E,
-    M,
     MemberOrName,
-    T,
     ends_wait,
     leaves_gracefully,
     listed,
@@ -30,7 +27,7 @@ from gossipod.options import to_number
 from gossipod.state import Stamp, StateBatch
 
 
-class BlockingCore(Core[E]):
+class BlockingCore[E](Core[E]):
     """The blocking methods that sync.Node and sync.Serf share."""
 
     def _prepare(self) -> None:
@@ -123,7 +120,7 @@ class BlockingCore(Core[E]):
         limit = _event_runs.checked_limit(limit)
         return self._wait_for_events(lambda: self._next_events(limit), timeout)
 
-    def _wait_for_events(self, take: Callable[[], T], timeout: float | None) -> T:
+    def _wait_for_events[T](self, take: Callable[[], T], timeout: float | None) -> T:
         """Repeats `take` until it returns something, the node stops or the timeout expires."""
         deadline = Deadline(timeout)
         while True:
@@ -141,7 +138,7 @@ class BlockingCore(Core[E]):
         self._leave_called = True
         self._run(timeout, begin)
 
-    def _wait_until(
+    def _wait_until[M](
         self, members: Callable[[], M], condition: Callable[[M], object], timeout: float | None
     ) -> M:
         """Waits in slices, because a Serf member's status can change within an epoch."""

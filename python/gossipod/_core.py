@@ -8,7 +8,7 @@ import time
 import warnings
 import weakref
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Generic, TypeAlias, TypeVar, Unpack
+from typing import Any, Unpack
 
 from gossipod import _event_runs, _event_values, _library, _serf_values, options
 from gossipod._library import Data, Handle, check, ffi, lib
@@ -20,10 +20,7 @@ from gossipod.state import Stamp, StateBatch, StateSnapshot
 
 LEAVE_TIMEOUT = 10.0  # seconds; how long the end of a `with` block waits for a graceful leave
 
-E = TypeVar("E")  # the events of a node
-M = TypeVar("M")  # its member list
-T = TypeVar("T")
-MemberOrName: TypeAlias = str | Member | SerfMember
+type MemberOrName = str | Member | SerfMember
 
 
 def name_of(member: MemberOrName) -> bytes:
@@ -40,7 +37,7 @@ def leaves_gracefully(ending: BaseException | None) -> bool:
     return ending is None or isinstance(ending, requests)
 
 
-def listed(items: Iterable[T]) -> list[T | str]:
+def listed[T](items: Iterable[T]) -> list[T | str]:
     """Treats a single string as one item, not as a sequence of characters."""
     return [items] if isinstance(items, str) else list(items)
 
@@ -80,7 +77,7 @@ class Done:
                 self._error = ClusterKeysFailed(error.detail, error.field, error.code)
                 self._error.report = self.report
 
-    def checked(self) -> "Done":
+    def checked(self) -> Done:
         if self._error is not None:
             raise self._error
         return self
@@ -111,10 +108,10 @@ def stamp_of(done: Done) -> Stamp:
     return done.stamp
 
 
-_started_nodes: "weakref.WeakValueDictionary[int, Core[Any]]" = weakref.WeakValueDictionary()
+_started_nodes: weakref.WeakValueDictionary[int, Core[Any]] = weakref.WeakValueDictionary()
 
 
-def running_nodes() -> "list[Core[Any]]":
+def running_nodes() -> list[Core[Any]]:
     """Excludes those that were inherited through fork()."""
     nodes = (reference() for reference in _started_nodes.valuerefs())
     return [node for node in nodes if node and node._process == os.getpid() and node.running]
@@ -144,7 +141,7 @@ def ends_wait(verdict: object, expired: bool, timeout: float | None) -> bool:
     return bool(verdict)
 
 
-class Core(Generic[E]):
+class Core[E]:  # E: the type of its events
     """One member of one cluster."""
 
     name: str

@@ -43,7 +43,7 @@ def _following_messages(first: Event, run: Any) -> list[Message]:
     messages = list(map(object.__new__, repeat(Message, run.count)))
     payloads = map(io.BytesIO(bytes_at(run.data)).read, ffi.unpack(run.sizes, run.count))
     slots = vars(Message)
-    deque(map(slots["data"].__set__, messages, payloads), maxlen=0)
+    deque(map(slots["data"].__set__, messages, payloads, strict=True), maxlen=0)
     for field in _SHARED_FIELDS:
         deque(map(slots[field].__set__, messages, repeat(getattr(first, field))), maxlen=0)
     return messages

@@ -8,13 +8,13 @@ wait by polling its descriptors.
 import os
 from collections.abc import Callable, Iterable
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from gossipod._declarations import ffi as ffi
 from gossipod.errors import Error, error_of
 from gossipod.members import Member, State, Versions
 
-Data: TypeAlias = bytes | bytearray | memoryview
+Data = bytes | bytearray | memoryview
 
 
 class Handle:

@@ -4,7 +4,7 @@ functions that prepare the operations that each waits for in its own way.
 
 from collections import deque
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, TypeAlias, TypeGuard, Unpack, get_args
+from typing import Any, TypeGuard, Unpack, get_args
 
 from gossipod import _event_runs, _library, _serf_values, options
 from gossipod._core import Core, Done, MemberOrName, c_key, listed, name_of
@@ -22,7 +22,7 @@ from gossipod.serf import (
     Status,
 )
 
-Begin: TypeAlias = Callable[[Any, int], None]  # starts an operation, given the node and a tag
+type Begin = Callable[[Any, int], None]  # starts an operation, given the node and a tag
 
 
 class SerfCore(Core[SerfEvent]):

@@ -2,7 +2,6 @@
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import TypeAlias
 
 from gossipod.members import Member
 from gossipod.state import StateChanged
@@ -129,7 +128,7 @@ class Missed:
     count: int
 
 
-Event: TypeAlias = (
+Event = (
     Joined
     | Left
     | Failed

@@ -3,14 +3,14 @@
 import functools
 import os
 from datetime import timedelta
-from typing import Any, Literal, TypeAlias, TypedDict
+from typing import Any, Literal, TypedDict
 
 from gossipod import _library
 from gossipod._library import ffi, lib
 from gossipod.errors import ConfigError
 
-Time: TypeAlias = float | timedelta | str  # seconds; or "200ms"
-Option: TypeAlias = str | int | float | bool | bytes | timedelta
+Time = float | timedelta | str  # seconds; or "200ms"
+Option = str | int | float | bool | bytes | timedelta
 
 
 class Options(TypedDict, total=False):

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 from enum import IntEnum
-from typing import Any, Literal, TypeAlias
+from typing import Any, Literal
 
 from gossipod.errors import Error
 from gossipod.events import Isolated, Message, Missed, Reconnected
@@ -94,7 +94,7 @@ class NameLost:
     """Another member with this node's name won the vote on it. This node has stopped."""
 
 
-SerfEvent: TypeAlias = (
+SerfEvent = (
     MemberJoined
     | MemberLeft
     | MemberFailed
@@ -121,7 +121,7 @@ class Reply:
 
 
 # "use" first checks that all members have the key, and "force_use" does not.
-KeyAction: TypeAlias = Literal["install", "use", "force_use", "remove", "list"]
+KeyAction = Literal["install", "use", "force_use", "remove", "list"]
 
 
 @dataclass(frozen=True, slots=True)

@@ -6,7 +6,7 @@ docs/sharing_work.md.
 
 import operator
 from collections.abc import Callable, Iterable, Mapping
-from typing import Any, Generic, TypeVar
+from typing import Any
 
 from gossipod import _library
 from gossipod._library import check, encoded, ffi, lib
@@ -15,11 +15,10 @@ from gossipod.errors import ConfigError
 from gossipod.members import Member, State
 from gossipod.serf import SerfMember, Status
 
-M = TypeVar("M", bound=Member | SerfMember)
 UINT32_MAX = 2**32 - 1
 
 
-class Rendezvous(Generic[M]):
+class Rendezvous[M: Member | SerfMember]:
     """Assigns keys to the alive and suspect members. It is immutable and thread-safe.
 
     `weight` returns a member's relative share of the keys, which is capped at 1,000, or 0 to
@@ -71,7 +70,7 @@ class Rendezvous(Generic[M]):
         return int(lib.gossipod_rendezvous_score(name, len(name), data, len(data), place))
 
 
-def candidacy(members: Mapping[str, M] | Iterable[M]) -> int:
+def candidacy[M: Member | SerfMember](members: Mapping[str, M] | Iterable[M]) -> int:
     """The number N that ranks this node behind all current candidates for the leader hint.
 
     A Node puts "candidate=N" in its metadata. A Serf member sets its tag "candidate" to N.
@@ -82,7 +81,7 @@ def candidacy(members: Mapping[str, M] | Iterable[M]) -> int:
     return number
 
 
-def leader_hint(members: Mapping[str, M] | Iterable[M]) -> M | None:
+def leader_hint[M: Member | SerfMember](members: Mapping[str, M] | Iterable[M]) -> M | None:
     """The oldest candidate among the alive and suspect members, or None if there is none."""
     by_name = _participants(members)
     snapshot = _snapshot(by_name.values())  # owns the result
@@ -90,7 +89,7 @@ def leader_hint(members: Mapping[str, M] | Iterable[M]) -> M | None:
     return by_name[_name(found)] if found else None
 
 
-def _participants(members: Mapping[str, M] | Iterable[M]) -> dict[str, M]:
+def _participants[M: Member | SerfMember](members: Mapping[str, M] | Iterable[M]) -> dict[str, M]:
     each: Iterable[M] = members.values() if isinstance(members, Mapping) else members
     return {member.name: member for member in each if _takes_part(member)}
 

@@ -5,11 +5,9 @@ Keys and values are bytes. Arguments may also be str, which is encoded as UTF-8.
 
 from collections.abc import ItemsView, Iterator, KeysView, Mapping
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple, Self, TypeVar, overload
+from typing import Any, NamedTuple, Self, overload
 
 from gossipod._library import Data, Handle, allocated, bytes_at, encoded, ffi, lib
-
-T = TypeVar("T")
 
 
 class Stamp(NamedTuple):
@@ -78,7 +76,7 @@ class StateSnapshot(Mapping[Any, bytes]):  # Any, so that type checkers accept `
     @overload
     def get(self, key: str | Data, /) -> bytes | None: ...
     @overload
-    def get(self, key: str | Data, /, default: bytes | T) -> bytes | T: ...
+    def get[T](self, key: str | Data, /, default: bytes | T) -> bytes | T: ...
     def get(self, key: str | Data, /, default: object = None) -> object:
         data, value = _bytes("key", key), ffi.new("gossipod_bytes*")
         found = lib.gossipod_state_get(self._handle.pointer, data, len(data), value)

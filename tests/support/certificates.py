@@ -49,7 +49,7 @@ class Authority:
     """
 
     def __init__(self, folder: Path | str, name: str = "Test CA", *,
-                 parent: "Authority | None" = None, period: Period = VALID) -> None:
+                 parent: Authority | None = None, period: Period = VALID) -> None:
         self.folder = Path(tempfile.mkdtemp(prefix="ca_", dir=folder)).absolute()
         (self.folder / "config").write_text(CONFIG)
         (self.folder / "index").touch()

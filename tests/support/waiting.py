@@ -2,18 +2,16 @@
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 PATIENCE = 60  # seconds; only a failing test waits this long
-T = TypeVar("T")
 
 
 class Missing(AssertionError):
     """Something did not happen before its deadline."""
 
 
-def wait_until(condition: Callable[[], T], what: str | Callable[[], str],
-               patience: float = PATIENCE, pause: float = 0.02) -> T:
+def wait_until[T](condition: Callable[[], T], what: str | Callable[[], str],
+                  patience: float = PATIENCE, pause: float = 0.02) -> T:
     """Returns the first true value of condition(). `what` is a string or returns one."""
     end = time.monotonic() + patience
     while not (value := condition()):

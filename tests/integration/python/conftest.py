@@ -4,7 +4,7 @@ import asyncio
 import itertools
 import os
 from collections.abc import Callable
-from typing import Any, TypeVar
+from typing import Any
 
 import gossipod
 import pytest
@@ -12,7 +12,6 @@ import pytest
 PATIENCE = 30.0  # seconds: far beyond what any step takes, so that a slow machine does not fail
 
 
-T = TypeVar("T")
 _count = itertools.count()
 
 
@@ -47,7 +46,7 @@ async def next_event(node: gossipod.Node) -> gossipod.Event:
     return await anext(node.events())
 
 
-async def await_event(node: gossipod.Node | gossipod.Serf, kind: type[T]) -> T:
+async def await_event[T](node: gossipod.Node | gossipod.Serf, kind: type[T]) -> T:
     """Skips to the next event of this kind."""
     async with asyncio.timeout(PATIENCE):
         async for event in node.events():

@@ -55,7 +55,7 @@ def test_sync(anna: sync.Node, joining: Options, ending: BaseException, seen: ty
 
 
 def test_a_closed_generator(anna: sync.Node, joining: Options) -> None:
-    def events() -> Generator[gossipod.Event, None, None]:
+    def events() -> Generator[gossipod.Event]:
         with sync.Node("bert", **joining) as bert:
             yield from bert.events()
 
@@ -65,7 +65,7 @@ def test_a_closed_generator(anna: sync.Node, joining: Options) -> None:
 
 
 async def test_a_closed_asynchronous_generator(anna: sync.Node, joining: Options) -> None:
-    async def events() -> AsyncGenerator[gossipod.Event, None]:
+    async def events() -> AsyncGenerator[gossipod.Event]:
         async with gossipod.Node("bert", **joining) as bert:
             async for event in bert.events():
                 yield event

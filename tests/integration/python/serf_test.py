@@ -6,7 +6,7 @@ import json
 import pickle
 from collections.abc import AsyncIterator
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import gossipod
 import pytest
@@ -32,7 +32,6 @@ from support.waiting import wait_until
 
 Options = dict[str, Any]
 Pair = tuple[Serf, Serf]
-T = TypeVar("T")
 OLD, NEW = b"0" * 16, b"1" * 32
 
 
@@ -51,7 +50,7 @@ async def pair(fleet: Options) -> AsyncIterator[Pair]:
         yield anna, bert
 
 
-def next_of(node: sync.Serf, kind: type[T]) -> T:
+def next_of[T](node: sync.Serf, kind: type[T]) -> T:
     return next(event for event in node.events(PATIENCE) if isinstance(event, kind))
 
 
