@@ -216,6 +216,10 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         raise SetupError(f"configuring failed:\n{made.stdout}{made.stderr}")
     version = subprocess.run([tool, "--version"], capture_output=True, text=True, check=True).stdout
     rules = version + (root / ".clang-tidy").read_text(encoding="utf-8")
+    # Unlike the compiler, clang-tidy reads no configuration file that names GCC's library.
+    libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True,
+                            check=True).stdout
+    library = f"--extra-arg=--gcc-install-dir={os.path.dirname(libgcc)}"
     headers = git(root, "ls-files", "*.h").stdout.splitlines()
     passed = folder / "passed"
     passed.mkdir(exist_ok=True)
@@ -233,8 +237,8 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         stamp = passed / state.hexdigest()
         if stamp.exists():
             return ""
-        done = subprocess.run([tool, "--quiet", file, *how], cwd=root, capture_output=True,
-                              text=True, check=False)
+        done = subprocess.run([tool, "--quiet", file, library, *how], cwd=root,
+                              capture_output=True, text=True, check=False)
         if done.returncode == 0:
             stamp.touch()
             return ""

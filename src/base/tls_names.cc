@@ -21,7 +21,7 @@ bool is_tls_name_pattern(std::string_view entry) {
 TlsNameKind tls_name_kind(std::string_view entry) {
   if (entry == "*") return TlsNameKind::any;
   if (Endpoint::from_ip(entry, 0)) return TlsNameKind::ip;
-  return entry.find(':') == std::string_view::npos ? TlsNameKind::dns : TlsNameKind::uri;
+  return !entry.contains(':') ? TlsNameKind::dns : TlsNameKind::uri;
 }
 
 Result<void> check_tls_names(std::string_view list) {
@@ -37,9 +37,7 @@ Result<void> check_tls_names(std::string_view list) {
   for (const std::string_view entry : entries) {
     // OpenSSL would match a leading dot with every name below it.
     if (entry.starts_with('.')) return invalid("must not begin with a dot");
-    if (entry.find('*') == std::string_view::npos || trimmed(list) == "*" ||
-        is_tls_name_pattern(entry))
-      continue;
+    if (!entry.contains('*') || trimmed(list) == "*" || is_tls_name_pattern(entry)) continue;
     return invalid(quote(entry) +
                    ": * must be the first label of a DNS name, the end of a URI's path, or the "
                    "only entry");
@@ -51,7 +49,7 @@ bool matches_tls_name(std::string_view entry, std::string_view name) {
   if (tls_name_kind(entry) == TlsNameKind::uri) {
     if (!entry.ends_with('*')) return name == entry;
     entry.remove_suffix(1);
-    const bool leaves_path = (std::string{name} + "/").find("/../") != std::string::npos;
+    const bool leaves_path = (std::string{name} + "/").contains("/../");
     return name.size() > entry.size() && name.starts_with(entry) && !leaves_path;
   }
   if (entry.starts_with('*')) {

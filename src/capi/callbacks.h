@@ -48,7 +48,7 @@ class EventCallback final : public Handler {
 
   EventCallback(std::shared_ptr<Callbacks> callbacks, Function function)
       : callbacks_{std::move(callbacks)}, function_{function} {}
-  void on_event(const typename View::Source& event) override {
+  void on_event(const View::Source& event) override {
     callbacks_->await_begin();
     const View view{event};
     function_(callbacks_->user(), &view);

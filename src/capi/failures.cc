@@ -23,7 +23,7 @@ std::size_t cut(std::string_view text, std::size_t most) {
 void copy_text(std::string_view text, char* to, std::size_t room) noexcept {
   if (room == 0) return;
   const std::size_t size = text.size() < room ? text.size() : cut(text, room - 1);
-  std::copy_n(text.data(), size, to);
+  text.copy(to, size);
   to[size] = '\0';
 }
 

@@ -30,7 +30,7 @@ gossipod_status outcome(const Result<T>& result, gossipod_error* error) noexcept
 // terminates instead.
 template <class Call, class Failed>
 auto guarded(Call call, Failed failed) noexcept -> decltype(call()) {
-#if defined(__cpp_exceptions)
+#ifdef __cpp_exceptions
   try {
     return call();
   } catch (const std::bad_alloc&) {

@@ -21,7 +21,7 @@ void Operations::cancel(std::uint64_t tag) {
   while (true) {
     std::stop_source found{std::nostopstate};
     {
-      const std::lock_guard lock{mutex_};
+      const std::scoped_lock lock{mutex_};
       const auto [first, last] = running_.equal_range(tag);
       for (auto at = first; at != last && !found.stop_possible(); ++at) {
         if (!at->second.stop_requested()) found = at->second;
@@ -33,7 +33,7 @@ void Operations::cancel(std::uint64_t tag) {
 }
 
 void Operations::end(Running::iterator place, std::unique_ptr<Outcome> outcome) noexcept {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   running_.erase(place);
   Outcome* const newest = outcome.release();
   (last_ != nullptr ? last_->next : first_) = newest;
@@ -42,7 +42,7 @@ void Operations::end(Running::iterator place, std::unique_ptr<Outcome> outcome) 
 }
 
 std::unique_ptr<Outcome> Operations::next() noexcept {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   std::unique_ptr<Outcome> oldest{first_};
   if (oldest == nullptr) return nullptr;
   first_ = std::exchange(oldest->next, nullptr);
@@ -52,7 +52,7 @@ std::unique_ptr<Outcome> Operations::next() noexcept {
 }
 
 int Operations::descriptor() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (readable_.descriptor() < 0) {
     readable_ = runtime::ReadyFlag::open();
     update_readiness();
@@ -67,7 +67,7 @@ Operation::Operation(std::shared_ptr<Operations> operations, std::uint64_t tag)
   outcome_->struct_size = sizeof(gossipod_done);
   outcome_->tag = tag;
   std::stop_source cancel;
-  const std::lock_guard lock{operations_->mutex_};
+  const std::scoped_lock lock{operations_->mutex_};
   place_ = operations_->running_.emplace(tag, std::move(cancel));
 }
 

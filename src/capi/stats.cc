@@ -19,12 +19,13 @@ gossipod_stats* gossipod_stats_take(const gossipod_node* node) {
   return capi::call_or_default([&] {
     auto stats = std::make_unique<gossipod_stats>();
     for_each_metric(node->running().stats(), [&](const gossipod::Metric& metric) {
-      // Both strings are literals.
+      // NOLINTBEGIN(bugprone-suspicious-stringview-data-usage): both strings are literals
       stats->metrics.push_back({.struct_size = sizeof(gossipod_metric),
                                 .name = metric.name.data(),
                                 .unit = metric.unit.empty() ? "" : metric.unit.data(),
                                 .is_gauge = metric.kind == gossipod::Metric::Kind::gauge ? 1 : 0,
                                 .value = metric.value});
+      // NOLINTEND(bugprone-suspicious-stringview-data-usage)
     });
     return stats.release();
   });

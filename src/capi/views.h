@@ -51,7 +51,7 @@ struct HeldEvent {
 
 // One allocation holds the event and its view. The event is constructed first, because the view
 // points to it.
-template <class View, class Source = typename View::Source>
+template <class View, class Source = View::Source>
 struct Fetched final : HeldEvent<Source>, View {
   explicit Fetched(Source&& fetched) : HeldEvent<Source>{std::move(fetched)}, View{this->event} {}
 };

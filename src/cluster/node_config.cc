@@ -20,7 +20,7 @@ Error bad(const char* field, std::string why) {
 }
 
 // Smaller is better. Link-local addresses are never advertised.
-enum class Rank { private_use, global, loopback, never };
+enum class Rank : std::uint8_t { private_use, global, loopback, never };
 
 Rank rank_v4(Bytes ip) {
   if (ip[0] == 10 || (ip[0] == 192 && ip[1] == 168)) return Rank::private_use;  // RFC 1918

@@ -92,7 +92,7 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   }
   // Sets the error's detail in case the command ends early.
   void explain(std::string_view why) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     explanation_ = why;
   }
   // Completes the command early with timed_out, cancelled or stopped.
@@ -114,10 +114,10 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   }
 
   [[nodiscard]] bool over() const {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     return over_;
   }
-  [[nodiscard]] bool given_up() const { return given_up_ != Errc{}; }
+  [[nodiscard]] bool given_up() const { return given_up_ != not_given_up; }
   [[nodiscard]] bool cancelled() const { return given_up_ == Errc::cancelled; }
 
   // Blocks for the result, or gives up on timeout. Call once, from one thread.
@@ -146,7 +146,8 @@ class Pending : public std::enable_shared_from_this<Pending<T>> {
   Done done_;                        // empty if the caller uses wait()
   std::optional<Result<T>> result_;  // for wait()
   std::string explanation_;
-  std::atomic<Errc> given_up_{Errc{}};
+  static constexpr Errc not_given_up{0};
+  std::atomic<Errc> given_up_{not_given_up};
   bool over_ = false;
   // Not accessed again until destruction: it may run during its construction, on any thread.
   std::optional<std::stop_callback<std::function<void()>>> on_stop_;

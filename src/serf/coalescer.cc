@@ -94,7 +94,7 @@ void Coalescer::flush_members() {
 void Coalescer::flush_users() {
   std::multimap<LamportTime, Event> in_order;
   for (auto& [name, events] : std::exchange(users_, {})) {
-    for (Event& event : events) in_order.emplace(LamportTime{event.ltime}, std::move(event));
+    for (Event& event : events) in_order.emplace(event.ltime, std::move(event));
   }
   for (auto& [ltime, event] : in_order) ready_.push(std::move(event));
 }

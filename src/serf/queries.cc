@@ -4,6 +4,7 @@
 #include <gossipod/serf/pattern.h>
 
 #include <algorithm>
+#include <utility>
 #include <vector>
 
 #include "serf/codec.h"
@@ -330,7 +331,7 @@ void Queries::relay(const IncomingQuery& query, Bytes response) {
 void Queries::take(const Relay& relay) {
   const auto to = Endpoint::from_address(relay.to.ip, static_cast<std::uint16_t>(relay.to.port));
   const auto response = decode<QueryResponse>(relay.rest);
-  if (!to || to->port != relay.to.port || !response) {
+  if (!to || std::cmp_not_equal(to->port, relay.to.port) || !response) {
     return context_.drop("relay", "not a query response, or invalid destination");
   }
   if (*to == context_.endpoint()) return take(*response);

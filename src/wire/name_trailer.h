@@ -14,6 +14,7 @@
 #include <cstdint>
 #include <span>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "wire/reader.h"
@@ -32,7 +33,7 @@ struct NameTrailer {
 
 // Other announcements are for broadcasts and reliable messages.
 [[nodiscard]] constexpr bool names_a_datagram(std::int64_t number) {
-  return number >= 0 && number <= UINT32_MAX;
+  return number >= 0 && std::cmp_less_equal(number, UINT32_MAX);
 }
 
 // What a name adds to a msgpack map, with its key.

@@ -81,15 +81,15 @@ concept Container = requires(T items) {
   items.begin();
 };
 template <class T>  // a std::map, or a vector of pairs
-inline constexpr bool is_map = is_a<typename T::value_type, std::pair>;
+inline constexpr bool is_map = is_a<std::ranges::range_value_t<T>, std::pair>;
 
 // Indexes into fields_of<T>, sorted by key.
 template <class T>
 inline constexpr auto key_order = [] {
   const auto names = std::apply([](auto... all) { return std::array{all.name...}; }, fields_of<T>);
   std::array<std::size_t, std::tuple_size_v<decltype(names)>> order{};
-  std::iota(order.begin(), order.end(), std::size_t{0});
-  std::sort(order.begin(), order.end(), [&](auto a, auto b) { return names[a] < names[b]; });
+  std::ranges::iota(order, std::size_t{0});
+  std::ranges::sort(order, [&](auto a, auto b) { return names[a] < names[b]; });
   return order;
 }();
 

@@ -26,7 +26,7 @@ using serf::Options;
 
 bool is_allowed(std::uint64_t /*number*/) { return true; }
 bool is_allowed(Duration time) { return time >= Duration{0}; }
-bool is_allowed(const std::string& path) { return path.find('\0') == std::string::npos; }
+bool is_allowed(const std::string& path) { return !path.contains('\0'); }
 
 struct SerfOption {
   const char* name;

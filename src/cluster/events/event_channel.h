@@ -59,8 +59,8 @@ enum class Role : std::uint8_t {
 template <class Policy>
 class EventChannel {
  public:
-  using Item = typename Policy::Item;
-  using Value = typename Policy::Value;
+  using Item = Policy::Item;
+  using Value = Policy::Value;
 
   explicit EventChannel(std::size_t message_bytes,
                         std::size_t merge_above = limits::events_merged_above, Policy policy = {})
@@ -411,7 +411,7 @@ class EventChannel {
   std::size_t message_bytes_ = 0;
   std::size_t members_ = 0;  // the cost of membership and state events
   std::size_t merge_at_;
-  typename Policy::Notice* last_notice_ = nullptr;     // one of drops that no message follows
+  Policy::Notice* last_notice_ = nullptr;              // one of drops that no message follows
   std::map<std::string_view, StateChanged*> changes_;  // the queued ones, by member
   std::vector<PendingPointer<Value>> waiters_;
   runtime::ReadyFlag readable_;

@@ -24,7 +24,7 @@ void BasicHandlerRunner<Handler, Queue>::start(Node& node) {
 template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::release() {
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     held_ = false;
   }
   if (queue_->size() > 0) wake();
@@ -33,7 +33,7 @@ void BasicHandlerRunner<Handler, Queue>::release() {
 template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::wake() {
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (stopped_ || scheduled_ || held_) return;
     scheduled_ = true;
   }
@@ -45,7 +45,7 @@ template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::run() {
   std::shared_ptr<Handler> handler;  // stop() lets go of it, perhaps in one of these calls
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (stopped_ || taken_over_) return;
     running_on_ = ran_on_ = std::this_thread::get_id();
     handler = handler_;
@@ -53,7 +53,7 @@ void BasicHandlerRunner<Handler, Queue>::run() {
   handle_some(*handler);
   handler = nullptr;
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     running_on_ = {};
     scheduled_ = false;
     idle_.notify_all();
@@ -67,7 +67,7 @@ void BasicHandlerRunner<Handler, Queue>::handle(const auto& event) {
   // stop() lets go of the handler, perhaps in this very call.
   std::shared_ptr<Handler> handler;
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (stopped_) return;
     handler = handler_;
   }
@@ -86,7 +86,7 @@ void BasicHandlerRunner<Handler, Queue>::handle_some(Handler& handler) {
 
 template <class Handler, class Queue>
 void BasicHandlerRunner<Handler, Queue>::call(Handler& handler, const auto& event) {
-#if defined(__cpp_exceptions)
+#ifdef __cpp_exceptions
   try {
     if constexpr (std::is_convertible_v<decltype(event), Node*>) {
       handler.on_start(*event);

@@ -10,24 +10,24 @@
 #include "cluster/node_core.h"
 #include "runtime/random_number.h"
 
-#if defined(GOSSIPOD_WITH_ASIO)
+#ifdef GOSSIPOD_WITH_ASIO
 #include "runtime/reactor/asio_loop.h"
 #endif
-#if defined(GOSSIPOD_WITH_IO_URING)
+#ifdef GOSSIPOD_WITH_IO_URING
 #include "runtime/io_uring/uring_loop.h"
 #endif
 
 namespace gossipod::cluster {
 namespace {
 
-#if defined(GOSSIPOD_WITH_IO_URING)
+#ifdef GOSSIPOD_WITH_IO_URING
 constexpr bool has_fast = true;
 #else
 constexpr bool has_fast = false;
 #endif
 
 Result<std::unique_ptr<Loop>> make_fast() {
-#if defined(GOSSIPOD_WITH_IO_URING)
+#ifdef GOSSIPOD_WITH_IO_URING
   return runtime::make_uring_loop();
 #else
   return Error{Errc::unsupported, "io_backend",
@@ -36,7 +36,7 @@ Result<std::unique_ptr<Loop>> make_fast() {
 }
 
 Result<std::unique_ptr<Loop>> make_portable() {
-#if defined(GOSSIPOD_WITH_ASIO)
+#ifdef GOSSIPOD_WITH_ASIO
   return runtime::make_asio_loop();
 #else
   return Error{Errc::unsupported, "io_backend",
@@ -82,7 +82,7 @@ void SharedLoop::run() {
   thread_id_ = std::this_thread::get_id();
   while (!ending_) loop().turn(std::chrono::hours{1});
   {
-    const std::lock_guard lock{post_mutex_};
+    const std::scoped_lock lock{post_mutex_};
     ended_ = true;
   }
   // Run tasks that were posted after the stop request, because callers may be waiting for them.
@@ -98,7 +98,7 @@ void SharedLoop::stop() {
   GOSSIPOD_ASSERT(!on_its_thread());  // a delegate or an observer must not call the node
   std::vector<std::shared_ptr<NodeCore>> closed;
   {
-    const std::lock_guard lock{thread_mutex_};
+    const std::scoped_lock lock{thread_mutex_};
     if (!thread_.joinable()) return;
     post([&] {
       for (NodeCore* node : std::vector<NodeCore*>{nodes_}) {
@@ -114,7 +114,7 @@ void SharedLoop::stop() {
 
 bool SharedLoop::post(std::function<void()> task) {
   if (forked()) return false;
-  const std::lock_guard lock{post_mutex_};
+  const std::scoped_lock lock{post_mutex_};
   if (ended_) return false;
   loop().post(std::move(task));
   return true;

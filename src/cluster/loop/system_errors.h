@@ -10,7 +10,7 @@ namespace gossipod::cluster {
 // `call` returns a Result.
 template <class Call>
 [[nodiscard]] auto catch_system_error(Call call) -> decltype(call()) {
-#if defined(__cpp_exceptions)
+#ifdef __cpp_exceptions
   try {
     return call();
   } catch (const std::system_error& error) {

@@ -26,7 +26,7 @@ MemberMonitor::MemberMonitor(std::shared_ptr<Observer> next)
       suspicions_dead_{suspicion_buckets()} {}
 
 std::optional<MemberStats> MemberMonitor::find(std::string_view member) const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   const auto row = rows_.find(member);
   if (row == rows_.end()) return std::nullopt;
   return row->second.stats;
@@ -42,10 +42,10 @@ void MemberMonitor::on_log_record(const Fact& fact) noexcept {
   } else if (fact.id == Fact::Id::probe_answered || fact.id == Fact::Id::probe_failed) {
     on_probe(fact);
   } else if (fact.id == Fact::Id::started) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     rows_[std::string{fact.text("name")}].stats.since = std::chrono::system_clock::now();
   } else if (fact.id == Fact::Id::forgotten) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     rows_.erase(std::string{fact.text("member")});
   }
   if (next_ && fact.level >= next_->level()) next_->on_log_record(fact);
@@ -53,7 +53,7 @@ void MemberMonitor::on_log_record(const Fact& fact) noexcept {
 
 void MemberMonitor::on_state(const Fact& fact) {
   const auto state = static_cast<MemberState>(fact.number("state"));
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   Row& row = rows_[std::string{fact.text("member")}];
   const Duration lasted = fact.at - std::exchange(row.changed, fact.at);
   if (std::exchange(row.stats.state, state) == MemberState::suspect) {
@@ -68,7 +68,7 @@ void MemberMonitor::on_state(const Fact& fact) {
 void MemberMonitor::on_probe(const Fact& fact) {
   constexpr std::uint32_t probes_kept = 32;
   const bool direct = fact.number("direct") == 1;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   const auto found = rows_.find(fact.text("member"));
   if (found == rows_.end()) return;
   Row& row = found->second;

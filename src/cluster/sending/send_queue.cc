@@ -32,7 +32,8 @@ std::string_view take_text(std::string_view& bytes, std::size_t size) {
 template <class T>
 T take_object(std::string_view& bytes) {
   T object;
-  std::memcpy(&object, take_text(bytes, sizeof object).data(), sizeof object);
+  const std::string_view taken = take_text(bytes, sizeof object);
+  std::memcpy(&object, taken.data(), taken.size());
   return object;
 }
 
@@ -69,7 +70,7 @@ std::size_t SendBatch::consume(const std::function<void(const QueuedSend&)>& eac
 
 SendQueue::Offer SendQueue::offer(QueuedSend send, std::uint64_t members_epoch) {
   send.at = std::chrono::steady_clock::now();
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (send.at >= credit_.until || !admit(send, members_epoch)) return Offer::declined;
   batch_.add(send);
   if (send.kind == QueuedSend::Kind::event) {
@@ -106,40 +107,40 @@ bool SendQueue::admit(const QueuedSend& send, std::uint64_t members_epoch) {
 }
 
 void SendQueue::grant(const Credit& credit, std::uint64_t counted) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   credit_ = credit;
   used_ = queued_;
   messages_sent_ = std::max(messages_sent_.load(), counted + queued_.user_messages);
 }
 
 void SendQueue::allow_member(std::string_view name, std::uint64_t members_epoch) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (std::exchange(members_epoch_, members_epoch) != members_epoch) members_.clear();
   if (!members_.contains(name)) members_.emplace(name);
 }
 
 void SendQueue::take(SendBatch& batch, bool revoke) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   std::swap(batch_, batch);
   queued_ = {};
   if (revoke) credit_ = {};
 }
 
 bool SendQueue::sleep() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   sleeps_ = batch_.empty();
   return sleeps_;
 }
 
 void SendQueue::on_published() {
   if (!has_unpublished_events_) return;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (batch_.empty()) has_unpublished_events_ = false;
 }
 
 void SendQueue::release_memory() {
   SendBatch released;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (batch_.empty()) std::swap(batch_, released);
   members_.clear();
 }

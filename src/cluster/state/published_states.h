@@ -16,7 +16,7 @@ class PublishedStates {
  public:
   // Returns the previous map.
   std::optional<State> exchange(std::string_view member, const std::optional<State>& map) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     const auto found = states_.find(member);
     if (found == states_.end()) {
       if (map) states_.emplace(member, *map);
@@ -32,18 +32,18 @@ class PublishedStates {
   }
   void clear() {
     States dropped;  // freed without the lock
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     states_.swap(dropped);
   }
 
   [[nodiscard]] std::optional<State> find(std::string_view member) const {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     const auto found = states_.find(member);
     if (found == states_.end()) return std::nullopt;
     return found->second;
   }
   [[nodiscard]] States all() const {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     return states_;
   }
 

@@ -20,9 +20,9 @@ Stamp read_stamp(const cmsghdr& part) {
 
 std::optional<timespec> stamp_in(const cmsghdr& part) {
   if (part.cmsg_level != SOL_SOCKET) return std::nullopt;
-#if defined(GOSSIPOD_HAS_TIMESTAMPNS)
+#ifdef GOSSIPOD_HAS_TIMESTAMPNS
   if (part.cmsg_type == SCM_TIMESTAMPNS) return read_stamp<timespec>(part);
-#elif defined(GOSSIPOD_HAS_STAMP_CLOCK)
+#elifdef GOSSIPOD_HAS_STAMP_CLOCK
   if (part.cmsg_type == SCM_REALTIME) return read_stamp<timespec>(part);
 #else
   if (part.cmsg_type == SCM_TIMESTAMP) {
@@ -36,12 +36,12 @@ std::optional<timespec> stamp_in(const cmsghdr& part) {
 }  // namespace
 
 void ask_for_stamps(int descriptor) {
-#if defined(GOSSIPOD_HAS_TIMESTAMPNS)
+#ifdef GOSSIPOD_HAS_TIMESTAMPNS
   switch_on(descriptor, SO_TIMESTAMPNS);
 #else
   switch_on(descriptor, SO_TIMESTAMP);
 #endif
-#if defined(GOSSIPOD_HAS_STAMP_CLOCK)
+#ifdef GOSSIPOD_HAS_STAMP_CLOCK
   switch_on(descriptor, SO_TS_CLOCK, SO_TS_REALTIME);
 #endif
 }

@@ -6,6 +6,7 @@ namespace gossipod::runtime {
 
 #ifdef GOSSIPOD_HAS_BATCHES
 
+// NOLINTBEGIN(readability-redundant-casting): FreeBSD returns ssize_t
 int receive_messages(int descriptor, std::span<BatchHeader> headers) {
   const auto count = static_cast<unsigned>(headers.size());
   return static_cast<int>(::recvmmsg(descriptor, headers.data(), count, MSG_DONTWAIT, nullptr));
@@ -16,6 +17,7 @@ int send_messages(int descriptor, std::span<BatchHeader> headers) {
   constexpr int flags = MSG_DONTWAIT | MSG_NOSIGNAL;
   return static_cast<int>(::sendmmsg(descriptor, headers.data(), count, flags));
 }
+// NOLINTEND(readability-redundant-casting)
 
 #else
 

@@ -2,7 +2,7 @@
 
 #include <unistd.h>
 
-#if defined(__linux__)
+#ifdef __linux__
 #include <linux/limits.h>
 #include <sys/xattr.h>
 #endif
@@ -15,7 +15,7 @@
 namespace gossipod::runtime {
 namespace {
 
-#if defined(__linux__)
+#ifdef __linux__
 
 using ExtendedAttributes = std::map<std::string, std::string>;
 

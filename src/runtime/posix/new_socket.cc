@@ -47,10 +47,10 @@ Fd accept_one(int listener, sockaddr_storage& from) {
 #endif
 
 void prefer_public_address(int descriptor) {
-#if defined(IPV6_ADDR_PREFERENCES)
+#ifdef IPV6_ADDR_PREFERENCES
   constexpr int option = IPV6_ADDR_PREFERENCES;
   constexpr int value = 2;  // IPV6_PREFER_SRC_PUBLIC, defined only in kernel headers
-#elif defined(IPV6_PREFER_TEMPADDR)
+#elifdef IPV6_PREFER_TEMPADDR
   constexpr int option = IPV6_PREFER_TEMPADDR;
   constexpr int value = 0;
 #endif

@@ -26,9 +26,9 @@
 #define GOSSIPOD_HAS_SEGMENTS  // UDP segmentation and receive offload
 #endif
 
-#if defined(SO_TIMESTAMPNS)
+#ifdef SO_TIMESTAMPNS
 #define GOSSIPOD_HAS_TIMESTAMPNS  // Linux: nanosecond timestamps
-#elif defined(SO_TS_CLOCK)
+#elifdef SO_TS_CLOCK
 #define GOSSIPOD_HAS_STAMP_CLOCK  // FreeBSD: selectable timestamp clock
 #endif
 
@@ -38,13 +38,13 @@
 
 #if __has_include(<linux/rtnetlink.h>)
 #define GOSSIPOD_HAS_NETLINK
-#elif defined(PF_ROUTE)
+#elifdef PF_ROUTE
 #define GOSSIPOD_HAS_ROUTE_SOCKET
 #endif
 
-#if defined(MADV_WIPEONFORK)
+#ifdef MADV_WIPEONFORK
 #define GOSSIPOD_HAS_WIPEONFORK  // madvise()
-#elif defined(INHERIT_ZERO)
+#elifdef INHERIT_ZERO
 #define GOSSIPOD_HAS_INHERIT_ZERO  // minherit()
 #endif
 

@@ -4,13 +4,13 @@
 
 namespace gossipod::runtime {
 
-#if defined(GOSSIPOD_HAS_WIPEONFORK)
+#ifdef GOSSIPOD_HAS_WIPEONFORK
 
 bool wipe_on_fork(void* pages, std::size_t size) {
   return ::madvise(pages, size, MADV_WIPEONFORK) == 0;
 }
 
-#elif defined(GOSSIPOD_HAS_INHERIT_ZERO)
+#elifdef GOSSIPOD_HAS_INHERIT_ZERO
 
 bool wipe_on_fork(void* pages, std::size_t size) {
   return ::minherit(pages, size, INHERIT_ZERO) == 0;

@@ -6,6 +6,7 @@
 
 #include <gossipod/endpoint.h>
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -20,7 +21,7 @@ namespace gossipod::runtime {
 // Whether packets to this IP address are delivered to this machine.
 [[nodiscard]] bool is_local_address(const Endpoint& address);
 
-enum class Family { v4, v6 };
+enum class Family : std::uint8_t { v4, v6 };
 // Returns the source address of the default route, or nullopt if there is none or netlink fails.
 [[nodiscard]] std::optional<Endpoint> default_source(Family family);
 

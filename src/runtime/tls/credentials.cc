@@ -124,7 +124,7 @@ Result<TlsCredentialsRef> load_credentials(const TlsOptions& options) {
   }
 
   STACK_OF(X509)* intermediates = nullptr;
-  SSL_CTX_get0_chain_certs(context.get(), &intermediates);
+  SSL_CTX_get0_chain_certs(context.get(), static_cast<void*>(&intermediates));
   TlsVerdict verdict = trust.verify(*chain->front(), intermediates, TlsRole::server);
   if (verdict.is_valid()) verdict = trust.verify(*chain->front(), intermediates, TlsRole::client);
   if (!verdict.is_valid()) {

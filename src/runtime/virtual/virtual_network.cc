@@ -29,7 +29,7 @@ VirtualNetwork::~VirtualNetwork() = default;
 void VirtualNetwork::schedule(VirtualEvent event) {
   event.order = next_order_++;
   events_.push_back(event);
-  std::push_heap(events_.begin(), events_.end(), Later{});
+  std::ranges::push_heap(events_, Later{});
 }
 
 // Returns false if nothing is due within the timeout.
@@ -54,7 +54,7 @@ void VirtualNetwork::turn(Duration timeout) {
 
 void VirtualNetwork::handle_events() {
   while (!events_.empty() && events_.front().at <= now_) {
-    std::pop_heap(events_.begin(), events_.end(), Later{});
+    std::ranges::pop_heap(events_, Later{});
     const VirtualEvent event = events_.back();
     events_.pop_back();
     handle(event);

@@ -236,7 +236,7 @@ std::uint8_t Bonds::accept(StreamId stream, const Endpoint& from, const wire::Pi
   if (!holds || accepted_.size() >= limits::bonds_in_max) return 0;
   const Source source = source_of(from);
   const auto same = std::ranges::count(accepted_, source, &Accepted::source);
-  if (static_cast<std::size_t>(same) >= limits::bonds_in_per_source_max) return 0;
+  if (std::cmp_greater_equal(same, limits::bonds_in_per_source_max)) return 0;
   const bool direct = !ping.ends.empty() && std::ranges::equal(ping.ends, describe_ends(stream));
   accepted_.push_back(
       {stream, source, std::string{ping.source_node.substr(0, limits::name_bytes_max)}, direct});

@@ -56,8 +56,7 @@ void OriginNames::remember(std::int64_t number, std::string_view name) {
   for (Waiting& one : waiting_) {
     if (GossipNumber::parse(one.number).session_prefix == prefix) one.origin = name;
   }
-  std::stable_partition(waiting_.begin(), waiting_.end(),
-                        [](const Waiting& one) { return !one.origin.empty(); });
+  std::ranges::stable_partition(waiting_, [](const Waiting& one) { return !one.origin.empty(); });
 }
 
 bool OriginNames::hold(TimePoint now, const Endpoint& from, std::int64_t number, Bytes payload) {

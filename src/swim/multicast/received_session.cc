@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <chrono>
 #include <functional>
+#include <ranges>
 #include <utility>
 
 namespace gossipod::swim {
@@ -194,9 +195,9 @@ void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex from, MessageIn
       on_arrived({index}, {index + 1}, slot.arrived);
     } else if (ack.has_offsets) {
       on_bytes(0, slot.payload.size(), slot.arrived);
-      std::for_each(slot.early.rbegin(), slot.early.rend(), [&](const Fragment& one) {
+      for (const Fragment& one : std::views::reverse(slot.early)) {
         on_bytes(one.offset, one.bytes.size(), one.arrived);
-      });
+      }
     }
   }
   on_arrived({sent}, {sent}, recent);

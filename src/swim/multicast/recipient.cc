@@ -53,7 +53,7 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration
       stable_sent_{start.index},
       complete_sent_{start.index},
       initial_timeout_{initial_timeout},
-      window_{initial_window} {}
+{}
 
 // --- Membership
 

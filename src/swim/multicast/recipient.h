@@ -196,7 +196,7 @@ class Recipient {
   std::uint32_t timeouts_ = 0;
   std::uint32_t arrived_count_ = 0;  // according to the last ack
   std::uint32_t fruitless_repairs_ = 0;
-  std::uint32_t window_;  // frames
+  std::uint32_t window_{initial_window};  // frames
 
   bool live_ = true;
   bool served_ = true;

@@ -57,7 +57,7 @@ class UnitLoss {
   void on_ack(TimePoint now, std::uint32_t serial, std::uint8_t lost_frames) {
     const int newly_lost = LostFrames::change(std::exchange(reported_, lost_frames), lost_frames);
     const auto behind = static_cast<std::int32_t>(last_ - serial);
-    if (frames_ == 0 || behind >= frames_) return;
+    if (frames_ == 0 || std::cmp_greater_equal(behind, frames_)) return;
     lost_ = static_cast<std::int16_t>(lost_ + newly_lost);
     if (behind > 0) return;
     // The ends of a unit may have been split off, and have arrived.

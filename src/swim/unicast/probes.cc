@@ -288,6 +288,7 @@ void Probes::on_deadline(TimePoint now) {
   const auto is_due = [now](const Probe& probe) { return probe.timeout_at <= now; };
   for (auto due = std::ranges::find_if(probes_, is_due); due != probes_.end();
        due = std::ranges::find_if(probes_, is_due)) {
+    // NOLINTNEXTLINE(performance-unnecessary-copy-initialization): on_timeout may add probes
     const Probe probe = *due;
     stop(probe.sequence);
     probe.owner->on_timeout(now, probe);
