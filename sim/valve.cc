@@ -73,7 +73,7 @@ void Valve::enqueue(StreamId stream, std::function<void(TimePoint)> deliver) {
 
 void Valve::on_packets(TimePoint now, std::span<RxDatagram> batch) noexcept {
   const auto is_long = [&](const RxDatagram& one) { return one.bytes.size() > datagram_limit_; };
-  batch = {batch.begin(), std::remove_if(batch.begin(), batch.end(), is_long)};
+  batch = {batch.begin(), std::ranges::remove_if(batch, is_long).begin()};
   if (report_) {
     for (const RxDatagram& datagram : batch) report_(datagram.arrival.from);
   }

@@ -27,6 +27,7 @@ EXEMPT = tuple(f"tests/released/{name}" for name in (
     "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
 MOVED = "tools/moved_code.txt"
 C = ("--", "-x", "c", "-std=c23", "-Iinclude")  # flags for a header that C code includes too
+CXX20 = ("include/", "examples/")  # users may compile these with -std=c++20
 # clang-tidy runs once for each of these trees (the first match counts), and once per other folder.
 JOINED = ("src/app/", "src/", "sim/", "tests/unit/")
 ENTRY_POINT = re.compile(r"\bint (main|LLVMFuzzerTestOneInput)\(")
@@ -245,7 +246,9 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         return done.stdout or done.stderr or f"{file}: clang-tidy exited with {done.returncode}\n"
 
     def alone(name: str) -> bool:
-        how = C if name in for_c else (ours, "-p", str(folder / "tree"))
+        how: tuple[str, ...] = C if name in for_c else (ours, "-p", str(folder / "tree"))
+        if name.startswith(CXX20) and name not in for_c:
+            how += ("--extra-arg=-std=c++20",)
         report = findings([name], name, *how)
         print(report, end="", flush=True)
         return not report

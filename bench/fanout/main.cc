@@ -21,7 +21,7 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::string_view fanout_usage =
+constexpr const char* fanout_usage =
     "usage: fanout broadcast|send|serf|c|zeromq [--receivers N] [--bytes N] [--seconds SECONDS]\n"
     "              [--warm-up SECONDS] [--body asio|io_uring] [--keys 0|1] [--tls FOLDER]\n";
 
@@ -172,7 +172,7 @@ int main(int argc, char** argv) {
   const auto transport = options ? transport_for(*options) : nullptr;
   const std::size_t receivers = options ? options->count("receivers", 1) : 0;
   if (transport == nullptr || receivers < 1 || receivers > Board::receivers_max) {
-    static_cast<void>(std::fputs(fanout_usage.data(), stderr));
+    static_cast<void>(std::fputs(fanout_usage, stderr));
     return 2;
   }
   run(*transport, *options, receivers);

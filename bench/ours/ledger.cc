@@ -63,7 +63,7 @@ void Ledger::on_message(std::size_t node, std::string_view payload) {
   const auto micros = static_cast<double>(std::max<std::int64_t>(now_us() - sent, 1));
   const auto bucket = static_cast<std::size_t>(std::log(micros) * buckets_per_e);
 
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (received_[id * nodes_ + node]) {
     ++totals_.duplicates;
     return;
@@ -75,7 +75,7 @@ void Ledger::on_message(std::size_t node, std::string_view payload) {
 }
 
 void Ledger::on_dead(std::size_t node, std::string_view member) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (member != crashed_) {
     ++totals_.false_positives;
   } else if (!detected_[node]) {
@@ -85,23 +85,23 @@ void Ledger::on_dead(std::size_t node, std::string_view member) {
 }
 
 void Ledger::expect_crash(std::string_view member) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   crashed_ = member;
   crash_time_ = Clock::now();
 }
 
 std::vector<double> Ledger::detections() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return detections_;
 }
 
 Ledger::Totals Ledger::totals() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return totals_;
 }
 
 double Ledger::latency_ms(double share) const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   const double wanted = share * static_cast<double>(totals_.deliveries);
   std::size_t buckets = 0;
   for (std::uint64_t sum = 0; static_cast<double>(sum) < wanted;) sum += latencies_[buckets++];

@@ -36,21 +36,21 @@ std::int64_t monotonic_ns() {
 class Sightings final : public EventHandler {
  public:
   void on_update(const Member& member) override {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     times_.try_emplace(member.metadata, monotonic_ns());
   }
   void on_dead(const Member& member) override {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     times_.insert_or_assign(member.name, monotonic_ns());
     ++deaths_;
   }
   [[nodiscard]] std::int64_t time_of(const std::string& text) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     const auto found = times_.find(text);
     return found == times_.end() ? 0 : found->second;
   }
   [[nodiscard]] std::size_t deaths() {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     return deaths_;
   }
 

@@ -75,7 +75,7 @@ void StateCluster::write(std::size_t owner, bool timed) {
 
 void StateCluster::kill(std::size_t node) {
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     killed_.insert(name_of(node));
   }
   cluster_.kill(node);
@@ -99,19 +99,19 @@ double StateCluster::payload_bytes() const {
 }
 
 std::size_t StateCluster::false_suspicions() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return false_suspicions_.size();
 }
 
 void StateCluster::on_suspicion(const Member& member) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (!killed_.contains(member.name)) false_suspicions_.emplace(member.name, member.incarnation);
 }
 
 std::string StateCluster::random_value() {
   std::uniform_int_distribution<int> printable{' ', '~'};
   std::string value(value_bytes, ' ');
-  std::generate(value.begin(), value.end(), [&] { return static_cast<char>(printable(random_)); });
+  std::ranges::generate(value, [&] { return static_cast<char>(printable(random_)); });
   return value;
 }
 

@@ -11,14 +11,14 @@ StateDeliveries::StateDeliveries(std::size_t nodes)
       delivered_(nodes * nodes) {}
 
 void StateDeliveries::on_write(std::size_t owner, Stamp stamp, bool timed) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   writes_[owner].push_back({stamp, Clock::now(), timed});
   if (timed) ++pending_;
 }
 
 void StateDeliveries::on_read(std::size_t reader, std::size_t owner, Stamp stamp) {
   if (reader == owner || reader >= nodes_ || owner >= nodes_) return;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   std::vector<Write>& writes = writes_[owner];
   std::size_t& next = delivered_[reader * nodes_ + owner];
   for (; next < writes.size() && writes[next].stamp <= stamp; ++next) {
@@ -32,17 +32,17 @@ void StateDeliveries::on_read(std::size_t reader, std::size_t owner, Stamp stamp
 }
 
 double StateDeliveries::total() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return static_cast<double>(total_);
 }
 
 std::size_t StateDeliveries::pending() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return pending_;
 }
 
 std::vector<double> StateDeliveries::take_latencies_ms() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   for (std::vector<Write>& writes : writes_) {
     for (Write& write : writes) write.timed = false;
   }

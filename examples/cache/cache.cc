@@ -137,7 +137,7 @@ Result<void> Cache::reply(const Request& request) {
   auto sent = node_->send_reliable(request.sender, message, timeout);
   if (sent || sent.error().code != gossipod::Errc::unknown_member) return sent;
   // The request has overtaken its sender's join event, or the sender has gone.
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   deferred_.push_back(request);
   return {};
 }
@@ -152,14 +152,14 @@ void Cache::reply_to_deferred() {
 }
 
 std::optional<std::string> Cache::find(const std::string& key) const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   const auto found = entries_.find(key);
   if (found == entries_.end() || found->second.size() < time_digits) return std::nullopt;
   return found->second.substr(time_digits);
 }
 
 std::size_t Cache::size() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return entries_.size();
 }
 
@@ -168,7 +168,7 @@ std::size_t Cache::size() const {
 Result<void> Cache::leave() {
   const Members before = node_->members();
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     leaving_ = true;
   }
   if (auto announced = node_->set_metadata("leaving", timeout); !announced) return announced;
@@ -198,19 +198,19 @@ Result<void> Cache::leave() {
 
 // A member that is leaving accepts nothing. The sender chooses another owner when it hears why.
 bool Cache::accept(Entries entries, const std::string& sender) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (!leaving_) place(std::move(entries), sender);
   return !leaving_;
 }
 
 void Cache::confirm(const std::string& owner, std::size_t batch) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   Transfer& transfer = transfers_[owner];
   if (transfer.batch == batch) transfer.unconfirmed.clear();
 }
 
 void Cache::rebalance() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   auto transfers = std::exchange(transfers_, {});
   place(std::exchange(entries_, {}), name_);
   for (auto& [owner, transfer] : transfers) {
@@ -232,7 +232,7 @@ void Cache::place(Entries entries, const std::string& sender) {
 
 void Cache::retry() {
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     for (auto& [owner, transfer] : transfers_) ++transfer.age;
     for (Request& request : deferred_) ++request.age;
     std::erase_if(deferred_, [](const Request& request) { return request.age > timeout.count(); });
@@ -261,7 +261,7 @@ void Cache::send_batches() {
 }
 
 std::size_t Cache::moving() const {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   std::size_t count = 0;
   for (const auto& [owner, transfer] : transfers_)
     count += transfer.waiting.size() + transfer.unconfirmed.size();

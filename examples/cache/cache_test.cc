@@ -16,7 +16,7 @@ namespace {
 constexpr std::size_t keys = 100;
 
 void expect(bool holds, const char* what) {
-  std::cout << (holds ? "ok: " : "FAILED: ") << what << std::endl;
+  std::cout << (holds ? "ok: " : "FAILED: ") << what << '\n' << std::flush;
   if (!holds) std::abort();
 }
 

@@ -8,7 +8,7 @@
 // both.
 #pragma once
 
-#if defined(GOSSIPOD_BOOST_ASIO)
+#ifdef GOSSIPOD_BOOST_ASIO
 
 #if !__has_include(<boost/version.hpp>)
 #error gossipod: GOSSIPOD_BOOST_ASIO is defined, but the Boost headers were not found
@@ -29,13 +29,13 @@
 #include <boost/asio/post.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/system/error_code.hpp>
-#if !defined(GOSSIPOD_ASIO_NAMESPACE)
+#ifndef GOSSIPOD_ASIO_NAMESPACE
 #define GOSSIPOD_ASIO_NAMESPACE boost_asio_face
 #endif
 
 #else
 
-#if !defined(ASIO_STANDALONE)
+#ifndef ASIO_STANDALONE
 #define ASIO_STANDALONE
 #endif
 #include <asio/executor_work_guard.hpp>
@@ -53,16 +53,16 @@
 #include <asio/cancellation_type.hpp>
 #endif
 #include <system_error>
-#if !defined(GOSSIPOD_ASIO_NAMESPACE)
+#ifndef GOSSIPOD_ASIO_NAMESPACE
 #define GOSSIPOD_ASIO_NAMESPACE asio_face
 #endif
 
 #endif
 
-namespace gossipod::inline v0 {
+namespace gossipod::inline v0 {  // NOLINT(modernize-concat-nested-namespaces)
 inline namespace GOSSIPOD_ASIO_NAMESPACE {
 
-#if defined(GOSSIPOD_BOOST_ASIO)
+#ifdef GOSSIPOD_BOOST_ASIO
 namespace asio = ::boost::asio;
 using asio_error = ::boost::system::error_code;
 #else

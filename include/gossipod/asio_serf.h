@@ -15,9 +15,10 @@
 #include <utility>
 #include <vector>
 
-namespace gossipod::inline v0 {
+namespace gossipod::inline v0 {  // NOLINT(modernize-concat-nested-namespaces)
 inline namespace GOSSIPOD_ASIO_NAMESPACE {
 
+// NOLINTBEGIN(modernize-use-nodiscard): the token decides whether a call returns anything
 class AsioSerf {
  public:
   static constexpr Duration forever = AsioGossipod::forever;
@@ -118,6 +119,7 @@ class AsioSerf {
   const Serf* node_;
   AsioGossipod below_;
 };
+// NOLINTEND(modernize-use-nodiscard)
 
 }  // namespace GOSSIPOD_ASIO_NAMESPACE
 }  // namespace gossipod::inline v0

@@ -3,13 +3,13 @@
 // compilers that can (Clang) warn of keeping it longer.
 #pragma once
 
-#if defined(GOSSIPOD_STATIC)
+#ifdef GOSSIPOD_STATIC
 #define GOSSIPOD_EXPORT
 #else
 #define GOSSIPOD_EXPORT __attribute__((visibility("default")))
 #endif
 
-#if defined(__clang__)
+#ifdef __clang__
 #define GOSSIPOD_BORROWS [[clang::lifetimebound]]
 #else
 #define GOSSIPOD_BORROWS

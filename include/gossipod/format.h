@@ -11,6 +11,7 @@
 #include <string_view>
 
 template <gossipod::Printable T>
+// NOLINTNEXTLINE(bugprone-std-namespace-modification): T is one of our types
 struct std::formatter<T, char> : std::formatter<std::string_view, char> {
   template <class Context>
   auto format(const T& value, Context& context) const {

@@ -22,8 +22,8 @@ class Histogram {
 
   // Takes the buckets' upper bounds in ascending order. An extra bucket counts larger values.
   Histogram(std::initializer_list<Duration> bounds) : size_{bounds.size()} {
-    GOSSIPOD_ASSERT(size_ <= bounds_max && std::is_sorted(bounds.begin(), bounds.end()));
-    std::copy(bounds.begin(), bounds.end(), bounds_.begin());
+    GOSSIPOD_ASSERT(size_ <= bounds_max && std::ranges::is_sorted(bounds));
+    std::ranges::copy(bounds, bounds_.begin());
   }
 
   void observe(Duration time) {

@@ -86,6 +86,7 @@ class GOSSIPOD_EXPORT State {
   [[nodiscard]] std::optional<std::string> get(std::string_view key) const;
   // The same without a copy. Returns end() if there is no such key.
   [[nodiscard]] Iterator find(std::string_view key) const;
+  // NOLINTNEXTLINE(readability-container-contains)
   [[nodiscard]] bool contains(std::string_view key) const { return find(key) != end(); }
   // The entries whose keys start with `start`. The range keeps the snapshot alive.
   [[nodiscard]] StateRange prefix(std::string_view start) const;

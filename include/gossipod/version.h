@@ -2,9 +2,11 @@
 // and the packages read the three numbers below, which are defined only here.
 #pragma once
 
+// NOLINTBEGIN(modernize-macro-to-enum)
 #define GOSSIPOD_VERSION_MAJOR 0
 #define GOSSIPOD_VERSION_MINOR 19
 #define GOSSIPOD_VERSION_PATCH 0
+// NOLINTEND(modernize-macro-to-enum)
 
 #define GOSSIPOD_VERSION \
   (GOSSIPOD_VERSION_MAJOR * 1000000 + GOSSIPOD_VERSION_MINOR * 1000 + GOSSIPOD_VERSION_PATCH)

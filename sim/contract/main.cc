@@ -85,7 +85,7 @@ int run_seeds(const Options& options) {
     for (std::uint64_t i = next++; i < options.count; i = next++) {
       const std::uint64_t seed = options.first + i;
       const Report report = run(generate(seed, options.variant)).report;
-      const std::lock_guard lock{mutex};
+      const std::scoped_lock lock{mutex};
       total.add_counts(report);
       if (report.total().violated > 0) ++failed;
       for (const Violation& violation : report.violations()) {

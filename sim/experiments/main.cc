@@ -28,7 +28,7 @@ std::string command_of(const std::vector<std::string>& words) {
                            words[i] == "--keep" || words[i] == "--plots";
     if (has_value) ++i;
     if (has_value || words[i] == "--each") continue;
-    const bool has_space = words[i].find(' ') != std::string::npos;
+    const bool has_space = words[i].contains(' ');
     command += has_space ? " '" + words[i] + "'" : " " + words[i];
   }
   return command;

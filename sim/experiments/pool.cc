@@ -28,12 +28,12 @@ class Pool {
 
  private:
   const Job* next() {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     return next_ < jobs_.size() ? &jobs_[next_++] : nullptr;
   }
 
   void tick(const Job& job) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     done_ += job.seconds;
     const Clock::time_point now = Clock::now();
     if (now - reported_ < std::chrono::seconds{10}) return;

@@ -45,7 +45,7 @@ std::vector<Table> results_of(const std::vector<Experiment>& experiments,
         row.columns.emplace_back().by_seed.resize(seeds_of(runs, options));
         seeds += row.columns.back().by_seed.size();
       }
-      const bool is_selected = scenario.label().find(options.row) != std::string::npos;
+      const bool is_selected = scenario.label().contains(options.row);
       if (is_selected && seeds > 0) table.rows.push_back(std::move(row));
     }
   }

@@ -81,7 +81,7 @@ RunCache::RunCache(const std::string& file) {
     runs_.insert_or_assign(run.at(0).get<std::string>(), from_json(run.at(1)));
   }
   out_.open(file, std::ios::binary | (same_build ? std::ios::app : std::ios::trunc));
-  out_ << (same_build ? "" : id) << std::endl;
+  out_ << (same_build ? "" : id) << '\n' << std::flush;
 }
 
 std::optional<Outcome> RunCache::find(const std::string& run) const {
@@ -91,7 +91,7 @@ std::optional<Outcome> RunCache::find(const std::string& run) const {
 
 void RunCache::add(const std::string& run, const Outcome& outcome) {
   const std::lock_guard lock{mutex_};
-  if (out_.is_open()) out_ << Json{run, to_json(outcome)}.dump() << std::endl;
+  if (out_.is_open()) out_ << Json{run, to_json(outcome)}.dump() << '\n' << std::flush;
 }
 
 }  // namespace gossipod::sim::experiments

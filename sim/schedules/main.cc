@@ -84,7 +84,7 @@ int run_many(const Options& options) {
     for (std::size_t i = next++; i < seeds.size(); i = next++) {
       const Schedule schedule = generate(seeds[i], options.transport());
       const Trial trial = run_trial(schedule, !options.only_ours);
-      const std::lock_guard lock{mutex};
+      const std::scoped_lock lock{mutex};
       summary.add(schedule, trial);
       if (!trial.ours.violations.empty()) ++failed;
       if (const auto count = trial.ours.false_deaths.size()) false_deaths.emplace(count, seeds[i]);

@@ -52,7 +52,11 @@ class Congestion : public Delivery {
     const double per_tick = 1.5 * path.bytes_per_second() / 100 / message_bytes / flows;
     double due = 0;
     for (const TimePoint end = world->now() + span; world->now() < end; world->run_for(10ms)) {
-      for (due += per_tick; due >= 1; --due) send(0, message_bytes);
+      due += per_tick;
+      while (due >= 1) {
+        send(0, message_bytes);
+        --due;
+      }
     }
     const double capacity = path.bytes_per_second() * std::chrono::duration<double>(span).count();
     return {static_cast<double>((world->received().size() - received) * message_bytes) / capacity,

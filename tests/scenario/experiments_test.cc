@@ -135,9 +135,7 @@ std::string missed_goals_in(const std::vector<Experiment>& experiments) {
   return missed_goals_of(results_of(experiments, {}), {});
 }
 
-bool contains(const std::string& text, const std::string& part) {
-  return text.find(part) != std::string::npos;
-}
+bool contains(const std::string& text, const std::string& part) { return text.contains(part); }
 
 TEST(ExperimentsPage, SummaryAndPlotsShowTheSameResults) {
   const auto experiments = synthetic_experiment(detection_time({}), 0);

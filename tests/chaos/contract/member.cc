@@ -328,7 +328,7 @@ class Application {
   }
 
   void poll(bool at_once = false) {
-    const std::lock_guard lock{poll_mutex_};
+    const std::scoped_lock lock{poll_mutex_};
     if (!polls_ || (!at_once && std::chrono::steady_clock::now() < next_poll_)) return;
     next_poll_ = std::chrono::steady_clock::now() + poll_interval;
     std::map<std::string, std::string> listed;

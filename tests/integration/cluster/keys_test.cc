@@ -21,15 +21,15 @@ const std::vector<std::uint8_t> other_key(16, 8);
 class Log final : public Observer {
  public:
   void on_log_record(const Fact& fact) noexcept override {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     said_ += to_string(fact) + "\n";
   }
   [[nodiscard]] bool has(std::string_view text) const {
-    const std::lock_guard lock{mutex_};
-    return said_.find(text) != std::string::npos;
+    const std::scoped_lock lock{mutex_};
+    return said_.contains(text);
   }
   [[nodiscard]] std::string said() const {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     return said_;
   }
 

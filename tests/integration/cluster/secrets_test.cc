@@ -71,7 +71,7 @@ std::size_t halves_in_memory(const HiddenKey& key) {
     char dash = 0;
     std::string rights;
     std::istringstream{line} >> std::hex >> at >> dash >> end >> rights;
-    if (rights.find('w') == std::string::npos || line.ends_with("[stack]")) continue;
+    if (!rights.contains('w') || line.ends_with("[stack]")) continue;
     while (at < end) {
       const std::size_t wanted = std::min<std::size_t>(window.size(), end - at);
       const ssize_t size = ::pread(memory, window.data(), wanted, static_cast<off_t>(at));

@@ -29,7 +29,7 @@ std::vector<std::uint64_t> blocked_by_others() {
     std::string name;
     for (std::string line; std::getline(status, line);) {
       if (line.starts_with("Name:")) name = line;
-      if (!line.starts_with("SigBlk:") || name.find("iou-") != std::string::npos) continue;
+      if (!line.starts_with("SigBlk:") || name.contains("iou-")) continue;
       masks.push_back(std::stoull(line.substr(7), nullptr, 16));
     }
   }

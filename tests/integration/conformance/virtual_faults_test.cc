@@ -36,7 +36,7 @@ class VirtualFaults : public testing::Test {
 
   static bool failed_with(const Recorder::Stream& stream, std::string_view text) {
     return stream.why && stream.why->code == Errc::connection_failed &&
-           stream.why->detail.find(text) != std::string::npos;
+           stream.why->detail.contains(text);
   }
 
   const Endpoint client_at = loopback(1);

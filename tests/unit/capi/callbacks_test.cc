@@ -33,7 +33,7 @@ struct Program {
   static void on_event(void* user, const gossipod_event* event) {
     Program& self = of(user);
     if (self.then) self.then(self, *event);
-    const std::lock_guard lock{self.mutex};
+    const std::scoped_lock lock{self.mutex};
     EXPECT_EQ(self.ends, 0);
     const std::string_view about =
         text(event->member != nullptr ? event->member->name : event->data);
@@ -42,14 +42,14 @@ struct Program {
   }
   static void on_log(void* user, std::int32_t level, const char* line) {
     Program& self = of(user);
-    const std::lock_guard lock{self.mutex};
+    const std::scoped_lock lock{self.mutex};
     EXPECT_EQ(self.ends, 0);
     self.lines.emplace_back(line);
     self.levels.insert(level);
   }
   static void on_end(void* user) {
     Program& self = of(user);
-    const std::lock_guard lock{self.mutex};
+    const std::scoped_lock lock{self.mutex};
     ++self.ends;
     self.changed.notify_all();
   }
@@ -74,7 +74,7 @@ struct Program {
     return changed.wait_for(lock, std::chrono::nanoseconds{patience}, holds);
   }
   bool hears(const std::string& event) {
-    return await([&] { return std::find(events.begin(), events.end(), event) != events.end(); });
+    return await([&] { return std::ranges::contains(events, event); });
   }
 };
 
@@ -118,7 +118,7 @@ TEST(CCallbacks, AnEventMayFreeTheNode) {
       gossipod_begin_ping(self.node, "nobody", GOSSIPOD_TEXT, 1);
       gossipod_node_free(self.node);
       EXPECT_EQ(text(event.member->name), "anna");  // valid until the callback returns
-      const std::lock_guard lock{self.mutex};
+      const std::scoped_lock lock{self.mutex};
       EXPECT_EQ(self.ends, 0);
     };
     program.start("anna");
@@ -158,7 +158,7 @@ TEST(CCallbacks, FiltersLogLinesByLevel) {
     const auto bert = started("bert");
     join(bert.get(), node.get());
     EXPECT_NE(event_of(node.get(), GOSSIPOD_EVENT_JOIN, "bert"), nullptr);
-    const std::lock_guard lock{program.mutex};
+    const std::scoped_lock lock{program.mutex};
     const bool info = program.levels.contains(GOSSIPOD_LOG_INFO);
     EXPECT_EQ(info, level != 0);
     if (info) {

@@ -35,7 +35,7 @@ int check_copy(gossipod_node* node) {
   gossipod_error error;
   int check = 0;
   const auto refused = [&](gossipod_status status) {
-    const bool says_fork = std::string_view{error.detail}.find("fork") != std::string_view::npos;
+    const bool says_fork = std::string_view{error.detail}.contains("fork");
     return status == GOSSIPOD_STOPPED && says_fork;
   };
   ++check;

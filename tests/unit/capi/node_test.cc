@@ -87,7 +87,7 @@ TEST(CNode, MembersJoinSendAndLeave) {
     EXPECT_EQ(next->reliable, 0);
     heard += text(next->data);
   }
-  std::sort(heard.begin(), heard.end());
+  std::ranges::sort(heard);
   EXPECT_EQ(heard, "123");
 
   std::int64_t round_trip = 0;
@@ -120,7 +120,7 @@ TEST(CNode, MembersJoinSendAndLeave) {
     ASSERT_NE(found, nullptr);
     EXPECT_EQ(found->state, GOSSIPOD_LEFT);
   }
-  std::sort(names.begin(), names.end());
+  std::ranges::sort(names);
   EXPECT_EQ(names, (std::vector<std::string>{"anna", "bert"}));
   ASSERT_NE(gossipod_members_next(here.get()), nullptr);
   EXPECT_EQ(gossipod_members_next(here.get()), nullptr);

@@ -173,7 +173,7 @@ TEST(COperations, ManyThreadsBeginAndFetch) {
         const Own<gossipod_done> done{gossipod_next_done(node.get())};
         if (done == nullptr) continue;  // another thread took it
         ++fetched;
-        const std::lock_guard lock{mutex};
+        const std::scoped_lock lock{mutex};
         EXPECT_TRUE(tags.insert(done->tag).second);
       }
     });

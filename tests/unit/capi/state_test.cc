@@ -26,6 +26,7 @@ Own<gossipod_config> state_config(std::string_view name) {
   return config;
 }
 
+// NOLINTBEGIN(bugprone-suspicious-stringview-data-usage): the size follows
 gossipod_state_edit set_edit(std::string_view key, std::string_view value) {
   return {.action = GOSSIPOD_STATE_SET,
           .key = {key.data(), key.size()},
@@ -35,6 +36,7 @@ gossipod_state_edit set_edit(std::string_view key, std::string_view value) {
 gossipod_state_edit erase_edit(std::string_view key) {
   return {.action = GOSSIPOD_STATE_ERASE, .key = {key.data(), key.size()}, .value = {}};
 }
+// NOLINTEND(bugprone-suspicious-stringview-data-usage)
 
 constexpr gossipod_state_edit clear_edit{.action = GOSSIPOD_STATE_CLEAR, .key = {}, .value = {}};
 

@@ -42,6 +42,7 @@ struct Machine {
             .addresses =
                 [this] {
                   std::vector<Endpoint> all;
+                  all.reserve(addresses.size());
                   for (const std::string& ip : addresses) all.push_back(at(ip));
                   return all;
                 }};

@@ -208,10 +208,11 @@ TEST_F(SerfDelivery, ASendThatStillWaitsFailsWhenTheLeaveEnds) {
   saturate();
   std::vector<Errc> refusals;
   for (std::size_t i = 0; i < 100; ++i) {
-    SerfAsync::event_within(n(1), "e", numbered(1'000 + i), false, 1min, {}, [&](auto outcome) {
-      if (!outcome) return refusals.push_back(outcome.error().code);
-      ++sent;
-    });
+    SerfAsync::event_within(n(1), "e", numbered(1'000 + i), false, 1min, {},
+                            [&](const auto& outcome) {
+                              if (!outcome) return refusals.push_back(outcome.error().code);
+                              ++sent;
+                            });
   }
   ASSERT_TRUE(n(1).leave(15s));
   loop->cut_datagrams(seen(1, 1).endpoint, seen(1, 2).endpoint);

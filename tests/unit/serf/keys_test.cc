@@ -174,7 +174,7 @@ TEST_F(SerfKeys, ChangesHaveTheSameResultInEveryOrder) {
       ASSERT_EQ(n(1).node().keys(), (std::vector{key(2), key(9)}))
           << first_key << testing::PrintToString(order);
     }
-  } while (std::next_permutation(order.begin(), order.end()));
+  } while (std::ranges::next_permutation(order).found);
 }
 
 TEST_F(SerfKeys, ALowLamportTimeIsOutdatedOnlyIfTheMemberRecentlySkippedIt) {

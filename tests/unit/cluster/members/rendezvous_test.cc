@@ -17,6 +17,7 @@ using test::snapshot;
 
 std::vector<test::Person> people(std::size_t count) {
   std::vector<test::Person> all;
+  all.reserve(count);
   for (std::size_t i = 0; i < count; ++i) all.push_back({"node-" + std::to_string(i)});
   return all;
 }

@@ -20,7 +20,7 @@ class Monitoring : public VirtualFleet {
   bool shows(const std::string& line) {
     PrometheusWriter writer;
     writer.add(*monitor);
-    return writer.text().find(line + "\n") != std::string::npos;
+    return writer.text().contains(line + "\n");
   }
   std::shared_ptr<MemberMonitor> monitor = std::make_shared<MemberMonitor>(facts);
 };

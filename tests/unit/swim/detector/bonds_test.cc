@@ -120,8 +120,7 @@ class BondsTest : public testing::Test {
     std::map<std::uint64_t, std::string> ring;
     for (char name = 'b'; name <= last; ++name) {
       const std::string text(1, name);
-      if (but.find(name) == std::string_view::npos)
-        ring[common_hash(text) - common_hash("a")] = text;
+      if (!but.contains(name)) ring[common_hash(text) - common_hash("a")] = text;
     }
     const auto first = ring.begin();
     return {first->second, std::next(first)->second};

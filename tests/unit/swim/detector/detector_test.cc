@@ -33,7 +33,7 @@ class DetectorTest : public testing::Test {
   }
 
   // Advances time. The helpers respond, and b does not.
-  enum class Others { nack, refuse, veto, silent };
+  enum class Others : std::uint8_t { nack, refuse, veto, silent };
   void pass(Duration span, Others others, bool refuses_us) {
     for (const TimePoint end = bench.now + span; bench.now < end;) {
       answer(others, refuses_us);

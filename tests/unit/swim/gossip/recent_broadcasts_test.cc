@@ -191,7 +191,7 @@ TEST_F(RecentBroadcastsTest, EvictedBroadcastsAreRetransmittedMoreOften) {
   const auto times = [&](std::string_view what) {
     int count = 0;
     for (std::uint8_t i = 10; i < 60; ++i) {
-      count += describe(*ping(i, known)).find(what) != std::string::npos ? 1 : 0;
+      count += describe(*ping(i, known)).contains(what) ? 1 : 0;
     }
     return count;
   };

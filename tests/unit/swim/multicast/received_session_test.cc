@@ -34,6 +34,7 @@ class ReceivedSessionTest : public testing::Test {
 
 TEST_F(ReceivedSessionTest, CompletesEachMessageOnceInAnyOrder) {
   std::vector<std::pair<MessageIndex, std::uint32_t>> pieces;
+  pieces.reserve(600);
   for (std::uint32_t i = 0; i < 600; ++i) pieces.emplace_back(i / 6, i % 3 * 2);
   Rng{1}.shuffle(std::span{pieces});
   std::vector<int> completed(100);
