@@ -12,7 +12,8 @@ LENGTHS = {0xc4: (bytes, 1), 0xc5: (bytes, 2), 0xc6: (bytes, 4), 0xd9: (str, 1),
 CONSTANTS = {0xc0: None, 0xc2: False, 0xc3: True}
 ANSWERED_WITH_BODY = {"join", "members", "members-filtered", "install-key", "use-key", "remove-key",
                       "list-keys", "stats", "get-coordinate", "gossipod-state",
-                      "gossipod-update-state", "gossipod-watch-state"}
+                      "gossipod-update-state", "gossipod-watch-state", "gossipod-explain",
+                      "gossipod-reach", "gossipod-services", "gossipod-maintenance"}
 
 
 def pack(value):

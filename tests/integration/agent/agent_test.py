@@ -20,10 +20,12 @@ from script_restart_cases import ScriptRestart
 from script_stream_cases import ScriptStreams
 from secret_cases import KeysInMemory
 from setting_cases import Environment, FrontEnds, Validate
+from setting_form_cases import SettingForms
 from support.runner import run
 
 if __name__ == "__main__":
     discovery = [DiscoveryAddresses] if has_http() else []
     sys.exit(run([ScriptOrder, ScriptStreams, Scripts, Life, Output, Files, BadInput, FrontEnds,
                   Environment, Validate, KeysInMemory, ConsulKeys, AllProblems, Secrets,
-                  ConfigFolder, Addresses, ScriptRestart, *discovery], 10, *sys.argv[1:]))
+                  ConfigFolder, Addresses, ScriptRestart, SettingForms, *discovery],
+                 10, *sys.argv[1:]))

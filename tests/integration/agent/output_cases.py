@@ -21,6 +21,19 @@ with contextlib.suppress(BlockingIOError):
         os.write(1, bytes(4096))
 os.execv(sys.argv[1], sys.argv[1:])
 """
+# Serf's and memberlist's counters, samples and gauges, which dashboards select by name.
+SERF_METRICS = {
+    "C": """agent.ipc.accept agent.ipc.command memberlist.degraded.probe memberlist.degraded.timeout
+         memberlist.msg.alive memberlist.msg.dead memberlist.msg.suspect memberlist.tcp.accept
+         memberlist.tcp.connect memberlist.tcp.sent memberlist.udp.received memberlist.udp.sent
+         serf.coordinate.rejected serf.events serf.member.failed serf.member.flap serf.member.join
+         serf.member.left serf.member.update serf.msgs.dropped serf.msgs.received.count
+         serf.msgs.received.sum serf.msgs.sent.count serf.msgs.sent.sum serf.queries serf.query_acks
+         serf.query_duplicate_acks serf.query_duplicate_responses serf.query_responses""",
+    "S": "memberlist.queue.broadcasts serf.queue.Event serf.queue.Intent serf.queue.Query",
+    "G": """memberlist.health.score memberlist.node.instances.alive memberlist.node.instances.dead
+         memberlist.node.instances.left memberlist.node.instances.suspect""",
+}
 
 
 def heard(connection, pattern):
@@ -111,6 +124,13 @@ class Output(unittest.TestCase):
                 heard(mock, "RELOADING=1READY=1")
                 b.signal(signal.SIGTERM)
                 heard(mock, "STOPPING=1")
+
+    def test_metrics_have_the_names_of_serf(self):
+        with Agent("a") as a:
+            a.signal(signal.SIGUSR1)
+            for kind, names in SERF_METRICS.items():
+                for name in names.split():
+                    a.wait_for_line(re.escape(f"[{kind}] 'serf-agent.{name}':"))
 
     def test_metrics_reach_statsd_statsite_and_stderr(self):
         statsd = self.enterContext(socket.socket(type=socket.SOCK_DGRAM))

@@ -68,6 +68,7 @@ TEST_F(AsioAsync, FuturesAndFunctions) {
   ASSERT_TRUE(joined) << to_string(joined.error());
   EXPECT_EQ(joined->contacted(), 1u);
   EXPECT_TRUE(wait(face(b).async_broadcast("to all", asio::use_future)));
+  EXPECT_TRUE(wait(face(b).async_broadcast_within("to all", patience, asio::use_future)));
   EXPECT_EQ(code(wait(face(b).async_send("nobody", "x", asio::use_future))), Errc::unknown_member);
 
   const auto here = std::this_thread::get_id();

@@ -106,6 +106,7 @@ asio::awaitable<void> full_lifecycle(const AsioSerf& a, const AsioSerf& b,
   const auto joined = co_await b.async_join(seeds, join_options, Replay::no, use_awaitable);
   const auto tagged = co_await a.async_set_tags(tags, use_awaitable);
   const auto sent = co_await a.async_event(word, word, false, use_awaitable);
+  EXPECT_TRUE(co_await a.async_event_within(word, word, false, patience, use_awaitable));
   const auto query = co_await a.async_query(word, word, query_options, use_awaitable);
   QueryId id = 0;
   while (id == 0) {
@@ -119,13 +120,14 @@ asio::awaitable<void> full_lifecycle(const AsioSerf& a, const AsioSerf& b,
   const auto forced = co_await a.async_force_leave(word, false, use_awaitable);
   const auto left = co_await b.async_leave(use_awaitable);
   EXPECT_TRUE(joined && tagged && sent && answered && keys && forced && left);
+  EXPECT_TRUE(co_await a.async_leave_for_restart(use_awaitable));
 }
 
 TEST(SerfSockets, CoroutinesWithoutAThread) {
   asio::io_context context;
   Parts parts;
   parts.loop = std::make_shared<AsioLoop>(context);
-  const Serf a = *Serf::start(keyed("a"), {}, nullptr, parts);
+  const Serf a = *Serf::start(keyed("a"), {.leave_propagate_delay = 50ms}, nullptr, parts);
   const Serf b = *Serf::start(keyed("b"), {.leave_propagate_delay = 50ms}, nullptr, parts);
   const AsioSerf on_a{a, context.get_executor()}, on_b{b, context.get_executor()};
   asio::co_spawn(context, full_lifecycle(on_a, on_b, {address_of(a)}),

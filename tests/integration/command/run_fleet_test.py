@@ -171,8 +171,8 @@ class Membership(FleetCase):
         self.assertIn("Successfully contacted all", self.ask("reachability"))
         until(lambda: '"kind":"user"' in member.stderr(), "the event", member)
         lines = [json.loads(line) for line in member.stderr().splitlines() if line[0] == "{"]
-        self.assertEqual([(line["name"], line["payload"]) for line in lines
-                          if line["kind"] == "user"], [("deploy", "v2")])
+        self.assertEqual([(line["name"], line["payload"], line["ltime"] > 0) for line in lines
+                          if line["kind"] == "user"], [("deploy", "v2", True)])
         self.assertIn({"zone": "a,b"}, [line.get("tags") for line in lines])
         member.signal(signal.SIGTERM)
         member.exit_code()

@@ -47,6 +47,8 @@ class Explain(HttpCase):
             self.assertIn(step["text"], text)
         self.assert_has(json.loads(a.ask("explain", "-format=json", "web-7").stdout),
                         name="web-7", history=member["history"])
+        by_rpc = self.enterContext(Connection(a)).call("gossipod-explain", Node="web-7")
+        self.assert_has(json.loads(by_rpc["JSON"]), name="web-7", estimated_rtt_us=None)
 
     def test_the_newest_steps_are_kept(self):
         a = self.agent("a")
@@ -95,6 +97,12 @@ class Reach(HttpCase):
         self.assertLessEqual({"m57", "m58", "m59"}, set(start.data["members"]))
         self.assert_has(done.data, members=start.data["members"], rows=[row.data for row in rows])
         self.assertCountEqual([*matrix(done.data), *done.data["silent"]], done.data["members"])
+
+    def test_rpc_selects_the_members(self):
+        a = self.agent("a")
+        self.stand_ins(a, {"b": {}, "c": {}})
+        by_rpc = self.enterContext(Connection(a)).call("gossipod-reach", Nodes=["a", "b"])
+        self.assert_has(json.loads(by_rpc["JSON"]), members=["a", "b"])
 
     def test_an_accuser_that_has_left_is_not_selected(self):
         a = self.agent("a")

@@ -150,6 +150,8 @@ class Writes(HttpCase):
                 ("messages", {"to": "b", "data_base64": "/wA=", "reliable": True},
                  {"data_hex": "ff00", "reliable": True, "sender_name": "a"}),
                 ("user-events", {"name": "x", "payload": "1"}, {"name": "x", "payload": "1"}),
+                ("user-events", {"name": "z", "payload_base64": "djQy"},
+                 {"payload": "v42", "ltime": 2}),
                 ("user-events", {"name": "y", "coalesce": False}, {"name": "y", "payload": ""}),
                 ("messages", {"data": "to all"}, {"data": "to all"})):
             self.assertEqual(a.call("POST", "/v1/" + path, sent).json(202), {})

@@ -1,5 +1,6 @@
 """Request behaviour that the recorded cases do not cover, and the Unix socket."""
 
+import json
 import os
 import signal
 import socket
@@ -185,6 +186,35 @@ class Requests(Case):
         a.ask("keys", "-use", NEW_KEY, "--force", check=False)
         b.stop(signal.SIGKILL)
         self.assertEqual(client.attempt("list-keys")[1]["PrimaryKeys"], {NEW_KEY: 1})
+
+    def test_force_is_a_field_of_use_key(self):
+        a = self.agent("a", "-keyring-file", "keys", files={"keys": [KEY, NEW_KEY]})
+        self.agent("bert", "-encrypt", KEY, "-join", a.address)
+        a.wait_for_status("bert")
+        self.assertIn("reported failure", self.connect(a).error("use-key", Key=NEW_KEY, Force=True))
+        wait_until(lambda: json.loads(a.read("keys"))[0] == NEW_KEY, "the new primary key")
+
+    def test_services_are_drained_and_listed(self):
+        services = [{"name": "web"}, {"name": "db"}]
+        client = self.connect(self.agent("a", "-maintenance-file=m", config={"services": services}))
+
+        def listed(command, **fields):
+            return json.loads(client.call(command, **fields)["JSON"])["services"]
+        web, _ = listed("gossipod-maintenance", Action="enable", Service="web", Reason="upgrade")
+        self.assertEqual(web["maintenance"]["reason"], "upgrade")
+        wait_until(lambda: [each["health"] for each in listed(
+            "gossipod-services", Name="web", All=True)] == ["maintenance"], "the drain")
+        self.assertEqual([each["name"] for each in listed("gossipod-services", Name="")], ["db"])
+
+    def test_a_state_record_has_the_selected_key_and_an_error_a_code(self):
+        client = self.connect(self.agent("a", "-state"))
+        client.call("gossipod-update-state", Set={"a/1": "x", "b/1": "y"})
+        record = client.call("gossipod-state", Node="a", Key="a/1")
+        self.assertEqual([record[field] for field in ("Present", "Keys", "Bytes", "Set")],
+                         [True, 2, 8, {b"a/1": b"x"}])
+        self.assertEqual(client.attempt("gossipod-state", Node="b")[1]["Code"], "unknown_member")
+        without = self.connect(self.agent("b"))
+        self.assertEqual(without.attempt("gossipod-state", Node="")[1]["Code"], "state_off")
 
     def test_maintenance_requests_take_effect_in_order_after_a_start(self):
         agent = self.agent("a", "-maintenance-file=m", config={"service": {"name": "web"}})

@@ -9,6 +9,13 @@ namespace {
 
 using namespace std::string_view_literals;
 
+TEST(Endpoint, ClassifiesAddresses) {
+  EXPECT_TRUE(Endpoint::from_ip("224.0.0.1", 1)->is_group());
+  EXPECT_FALSE(Endpoint::from_ip("10.0.0.1", 1)->is_group());
+  EXPECT_TRUE((Endpoint{{0xfe, 0x80}, 1}.is_link_local()));
+  EXPECT_FALSE(Endpoint::from_ip("::1", 1)->is_link_local());
+}
+
 TEST(Endpoint, ReadsAndPrintsAddresses) {
   struct Row {
     std::string_view in, ip, with_port;

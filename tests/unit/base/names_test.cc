@@ -45,9 +45,17 @@ TEST(Names, OfStatesAndEvents) {
 TEST(Names, OfFacts) {
   EXPECT_STREQ(to_string(Fact::Level::trace), "trace");
   EXPECT_STREQ(to_string(Fact::Level::error), "error");
-  EXPECT_STREQ(to_string(Fact::Id::message_sent), "message_sent");
-  EXPECT_STREQ(to_string(Fact::Id::handler_failed), "handler_failed");
-  EXPECT_STREQ(to_string(Fact::Id::gave_up), "gave_up");
+  std::string names;
+  for (int id = 1; id <= 50; ++id) names += to_string(static_cast<Fact::Id>(id)) + std::string{" "};
+  EXPECT_EQ(names,
+            "message_sent message_received packet_dropped stream_dropped probe_failed suspected "
+            "confirmed died member_left joined updated alive_again refuted conflict "
+            "push_pull_failed stream_fallback health_changed late_turn started stopped "
+            "send_failed claim_refused handler_failed gave_up unresolved address_chosen isolated "
+            "no_bonds serf_missing serf_member serf_dropped serf_file serf_rejoined "
+            "serf_name_vote probe_answered state_changed forgotten serf_status serf_rejoining "
+            "reconnected name_in_use name_released messages_missed state_refused state_exhausted "
+            "key_rotation_due transport_changed tls_failed tls_reloaded tls_reload_failed ");
   EXPECT_STREQ(to_string(Fact::Id{0}), "unknown");
   EXPECT_STREQ(to_string(Fact::Id{999}), "unknown");
 }

@@ -1,6 +1,6 @@
 gossipod_test(unit_capi
   USES capi
-  SOURCES batches_test.cc callbacks_test.cc errors_test.cc fork_test.cc
+  SOURCES batches_test.cc callbacks_test.cc constants_test.cc errors_test.cc fork_test.cc
           node_test.cc operations_test.cc options_test.cc serf/serf_test.cc state_test.cc
   LABELS unit threads)
 target_compile_definitions(unit_capi PRIVATE

@@ -87,8 +87,10 @@ TEST(RunOptions, Checks) {
   EXPECT_EQ(shell->check->target, "test -e /run/ok");
   EXPECT_EQ(shell->check->interval, 200ms);
   EXPECT_EQ(shell->check->timeout, 1500ms);
-  const auto http = parsed({"--check-http", "http://127.0.0.1:8080/health?deep=1"});
+  const auto http =
+      parsed({"--check-http", "http://127.0.0.1:8080/health?deep=1", "--check-successes=2"});
   ASSERT_TRUE(http && http->check);
+  EXPECT_EQ(http->check->success_before_passing, 2);
   EXPECT_EQ(http->check->target, "http://127.0.0.1:8080/health?deep=1");
 }
 
@@ -100,6 +102,7 @@ TEST(RunOptions, TheOptionToBlameIsNamed) {
            {{"--check=true", "--check-http=http://127.0.0.1:1/"}, "--check"},
            {{"--check-tcp=127.0.0.1"}, "--check-tcp"},
            {{"--check=true", "--check-failures=0"}, "--check-failures"},
+           {{"--check=true", "--check-successes=0"}, "--check-successes"},
            {{"--check="}, "--check"},
            {{"--check-http=ftp://127.0.0.1:1/"}, "--check-http"},
            {{"--check=true", "--check-tls-skip-verify"}, "--check-tls-skip-verify"},

@@ -87,6 +87,15 @@ TEST_F(CSerf, TagsAndStatusAreDecoded) {
   EXPECT_NE(serf_event_of(anna, GOSSIPOD_SERF_EVENT_MEMBER_REAP), nullptr);
 }
 
+TEST_F(CSerf, AMemberThatLeftForARestartCanBePruned) {
+  EXPECT_EQ(gossipod_is_serf(bert), 1);
+  EXPECT_EQ(gossipod_is_serf(started("plain").get()), 0);
+  ASSERT_EQ(gossipod_leave_for_restart(bert, patience, &error), 0) << said(error);
+  ASSERT_NE(serf_event_of(anna, GOSSIPOD_SERF_EVENT_MEMBER_LEAVE), nullptr);
+  ASSERT_EQ(gossipod_force_leave(anna, "bert", whole, 1, &error), 0) << said(error);
+  EXPECT_NE(serf_event_of(anna, GOSSIPOD_SERF_EVENT_MEMBER_REAP), nullptr);
+}
+
 TEST_F(CSerf, EventsAndMessagesArrive) {
   ASSERT_EQ(gossipod_send_event(anna, "deploy", whole, "a\0b", 3, 1, &error), 0) << said(error);
   ASSERT_TRUE(readable(gossipod_serf_event_descriptor(bert), 60'000));

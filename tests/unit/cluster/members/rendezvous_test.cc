@@ -185,6 +185,8 @@ TEST(Rendezvous, WeightsAreShares) {
 
 // The largest values of the parameter types.
 TEST(Rendezvous, ClampsWeightAndSlack) {
+  static_assert(Rendezvous::weight_max == 1'000);
+  static_assert(Rendezvous::slack_max == 1'000);
   const Rendezvous heavy{snapshot({{"anna"}, {"bert"}}), [](const MemberEntry& member) {
                            return member.name() == "anna" ? UINT32_MAX : 1'000u;
                          }};

@@ -50,6 +50,8 @@ TEST_F(Monitoring, AFailureRecordsItsReporterAndExpiresWithTheMember) {
   EXPECT_TRUE(shows(R"(gossipod_suspicion_seconds_bucket{end="dead",le="0.5"} 0)"));
   EXPECT_TRUE(shows(R"(gossipod_suspicion_seconds_bucket{end="dead",le="25.0"} 1)"));
   EXPECT_TRUE(shows(R"(gossipod_suspicion_seconds_count{end="refuted"} 0)"));
+  EXPECT_GT(monitor->suspicions_dead().sum(), 0s);
+  EXPECT_EQ(monitor->suspicions_refuted().sum(), 0s);
   pass(5min);
   EXPECT_FALSE(monitor->find("n1"));
 }
