@@ -7,7 +7,7 @@
 #   peers     memberlist and Serf as Debian has them, attackers, bad networks
 #   latest    the same peers in their newest versions
 #   packages  the source archive, the release process, the Python package and the C ABI
-#   builds    checks with their own build: Debian packages, systemd, wheel, C++ ABI, optional parts
+#   builds    checks with their own build: Debian packages, systemd, wheel, optional parts
 #   nightly   every way to embed the library, Conan, vcpkg, pip from sources, Kubernetes
 #   faults    hand-written faults that the tests must detect
 #   seeds     the scenarios with more seeds, large clusters, and the predictions of theory
