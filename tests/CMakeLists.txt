@@ -41,14 +41,3 @@ add_subdirectory(chaos)
 add_subdirectory(distribution)
 add_subdirectory(examples)
 add_subdirectory(released)
-
-# released/ never changes, and its command_test.py imports modules of support/ by their plain names.
-# CMake 3.25 cannot set properties of another folder's test, so ctest does it on its way down.
-if(GOSSIPOD_COMMAND)
-  file(CONFIGURE OUTPUT released_imports.cmake CONTENT [[
-set_tests_properties(released_command PROPERTIES ENVIRONMENT_MODIFICATION
-  "PYTHONPATH=set:@CMAKE_CURRENT_SOURCE_DIR@:@CMAKE_CURRENT_SOURCE_DIR@/support")
-]])
-  set_property(DIRECTORY released/examples
-    PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/released_imports.cmake)
-endif()

@@ -22,9 +22,6 @@ from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 RELEASE = "660ec10"  # the linters' baseline; it never moves, not even with a new release
-# Programs that are kept as users of that commit wrote them.
-EXEMPT = tuple(f"tests/released/{name}" for name in (
-    "examples/", "asio_test.cc", "machine_test.cc", "node_test.cc", "values_test.cc"))
 MOVED = "tools/moved_code.txt"
 C = ("--", "-x", "c", "-std=c23", "-Iinclude")  # flags for a header that C code includes too
 CXX20 = ("include/", "examples/")  # users may compile these with -std=c++20
@@ -62,7 +59,7 @@ def new_files(root: Path, release: str = RELEASE) -> list[str]:
     found = git(root, "diff", "-M40%", "-l0", "--diff-filter=A", "--name-only", "-z", release)
     if found.returncode != 0:
         raise SetupError(f"git diff failed: {found.stderr.strip()}")
-    added = [name for name in found.stdout.split("\0") if name and not name.startswith(EXEMPT)]
+    added = [name for name in found.stdout.split("\0") if name]
     moved = moved_code(root, release, added)
     return [name for name in added if name not in moved]
 

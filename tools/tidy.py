@@ -399,8 +399,6 @@ def forgotten(root, sources):
                   for name in re.findall(r"add_subdirectory\(([\w/]+)", text)}
         if source.path == "CMakeLists.txt" or "project" in words:
             words.add("CMakeLists.txt")
-        if source.path.startswith("tests/released/examples/"):  # lists its programs by name
-            words |= {f"{word}.cc" for word in words}
         lists[os.path.dirname(source.path)] = words
         if re.search(r"file\s*\(\s*GLOB[^)]*\.(?:cc|\*)", text):
             yield Offence(source.path, 1, "forgotten", "file(GLOB) hides what is built")

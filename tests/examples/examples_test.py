@@ -119,18 +119,12 @@ class Examples(unittest.TestCase):
             "a long one: message: at most 1000 bytes"])
 
     def test_consistent_hashing(self):
-        # Today's shares, or those of the release's own way to hash.
         self.prints("consistent_hashing", [
-            "four members: 0 of 10000 keys move; "
-            "(?:anna 2502 bert 2512 carl 2499 dora 2487|anna 2585 bert 2371 carl 2410 dora 2634)",
-            "emil comes: (?:2004 of 10000 keys move; "
-            "anna 1988 bert 2015 carl 1994 dora 1999 emil 2004|1998 of 10000 keys move; "
-            "anna 2066 bert 1927 carl 1865 dora 2144 emil 1998)",
-            "seen by dora: 0 of 10000 keys move; "
-            "(?:anna 1988 bert 2015 carl 1994 dora 1999 emil 2004|"
-            "anna 2066 bert 1927 carl 1865 dora 2144 emil 1998)",
-            "bert goes: (?:2015 of 10000 keys move; anna 2488 carl 2515 dora 2496 emil 2501|"
-            "1927 of 10000 keys move; anna 2561 carl 2375 dora 2576 emil 2488)"])
+            "four members: 0 of 10000 keys move; anna 2502 bert 2512 carl 2499 dora 2487",
+            "emil comes: 2004 of 10000 keys move; "
+            "anna 1988 bert 2015 carl 1994 dora 1999 emil 2004",
+            "seen by dora: 0 of 10000 keys move; anna 1988 bert 2015 carl 1994 dora 1999 emil 2004",
+            "bert goes: 2015 of 10000 keys move; anna 2488 carl 2515 dora 2496 emil 2501"])
 
     def test_shard_router(self):
         self.prints("shard_router", [

@@ -6,9 +6,6 @@ import time
 import traceback
 import unittest
 
-if not __package__:  # tests/released imports this module first, from outside the package
-    import released_imports  # noqa: F401
-
 
 def _run_one(test):
     result = unittest.TestResult()

@@ -45,7 +45,6 @@ class NewFiles(unittest.TestCase):
     def test_are_those_without_a_predecessor(self):
         release = self.released()
         self.write("src/new.cc", "void f();\n")
-        self.write("tests/released/examples/hello.cc", "void g();\n")
         self.write("src/first.cc", HALVES[0] + "int more;\n")
         self.git("mv", "src/second.cc", "src/renamed.cc")
         self.commit()
