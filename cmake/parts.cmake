@@ -94,11 +94,16 @@ if(GOSSIPOD_WITH_ASIO)
     $<$<CXX_COMPILER_ID:Clang>:ASIO_HAS_CO_AWAIT=1>)
 endif()
 
-set(GOSSIPOD_WITH_OUTLETS OFF)
-if(GOSSIPOD_COMMAND AND GOSSIPOD_ASIO)
+if(GOSSIPOD_COMMAND)
+  if(NOT GOSSIPOD_ASIO)
+    message(FATAL_ERROR "gossipod: the command needs Asio. Set -DGOSSIPOD_ASIO=ON. "
+      "${without_command}")
+  endif()
   find_path(GOSSIPOD_BEAST_INCLUDE boost/beast/http/parser.hpp)
-  gossipod_part(OUTLETS "${GOSSIPOD_BEAST_INCLUDE}"
-    "Boost.Beast, for the agent's HTTP and DNS interfaces (Debian: libboost-dev)")
+  if(NOT GOSSIPOD_BEAST_INCLUDE)
+    string(APPEND gossipod_missing
+      "\n  * Boost.Beast (Debian: libboost-dev). ${without_command}")
+  endif()
 endif()
 
 if(NOT gossipod_missing STREQUAL "")

@@ -4,9 +4,6 @@ cmake_path(SET systemd_files NORMALIZE ${CMAKE_CURRENT_LIST_DIR}/../packaging/sy
 set(unit_file ${systemd_files}/gossipod-agent.service)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${unit_file})
 file(READ ${unit_file} unit)
-if(NOT GOSSIPOD_WITH_OUTLETS)
-  string(REGEX REPLACE " \\\\\n  -http-addr[^\n]*" "" unit "${unit}")
-endif()
 file(CONFIGURE OUTPUT gossipod-agent.service CONTENT "@unit@" @ONLY)
 
 # An installation over a unit from before 0.11 keeps its RPC port, as in debian/gossipod.postinst.

@@ -11,7 +11,6 @@
 #include <string>
 #include <vector>
 
-#include "app/checks/http_response.h"
 #include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_options.h"
@@ -60,23 +59,6 @@ void check_text(const std::string& line) {
   for (const std::string& item : app::list_items(line)) listed += item.size();
   GOSSIPOD_ASSERT(listed <= line.size());
   (void)key_from_text(line);
-}
-
-// The verdict of an HTTP check must not depend on how the response is split into reads.
-std::string verdict_of(std::string_view text, std::size_t piece) {
-  HttpResponse response{false};
-  for (std::size_t at = 0; at < text.size(); at += piece) response.add(text.substr(at, piece));
-  response.close();
-  GOSSIPOD_ASSERT(response.finished());
-  return std::string{response.error()} + response.summary();
-}
-
-void check_http_response(Bytes bytes, std::size_t piece) {
-  for (const char* start : {"", "HTTP/1.1 ", "HTTP/1.1 200 OK\r\nContent-Length:",
-                            "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"}) {
-    const std::string text = std::string{start}.append(as_text(bytes));
-    GOSSIPOD_ASSERT(verdict_of(text, piece) == verdict_of(text, text.size()));
-  }
 }
 
 void check_options(const std::vector<std::string>& words) {
@@ -128,7 +110,6 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
   const std::vector<std::string> lines = lines_of(bytes, SIZE_MAX);
   GOSSIPOD_ASSERT(lines == lines_of(bytes, piece));
   for (const std::string& line : lines) check_text(line);
-  check_http_response(bytes, piece);
   if (options) {
     check_options(lines);
   } else {

@@ -85,7 +85,7 @@ PUBLIC_ONLY = {
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/source.h", "base/utf8.h", "base/value_text.h",
                 "serf/machine.h", "serf/messages.h",
-                "runtime/posix/keyring_file.h",
+                "runtime/posix/keyring_file.h", "runtime/resolver/resolver.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h", "cluster/events/serf_queue.h",
                 "runtime/sockets/address.h", "runtime/sockets/routes.h",
@@ -98,15 +98,16 @@ PUBLIC_ONLY = {
 # Who may include what is not ours: the beginning of the include, the files that may.
 THIRD_PARTY = {
     "openssl/": ("src/envelope/cipher.", "src/runtime/tls/", "src/app/agent/config/key_store.cc",
-                 "src/app/checks/", "tests/"),
+                 "src/app/checks/https_check.cc", "tests/"),
     "zlib.h": ("src/envelope/",),
     "zmq.h": ("bench/fanout/zeromq_transport.cc",),
     "re2/": ("src/serf/pattern.cc",),
     "ares": ("src/runtime/resolver/", "tests/"),
     "liburing": ("src/runtime/io_uring/",),
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
-    "boost/": ("src/app/agent/http/request_parser.cc", "include/gossipod/asio_names.h", "tests/"),
-    "malloc": ("src/app/wiping_allocator.cc", "src/app/checks/detached_thread.cc"),
+    "boost/": ("src/app/agent/http/request_parser.cc", "src/app/checks/http_response.cc",
+               "include/gossipod/asio_names.h", "tests/"),
+    "malloc": ("src/app/wiping_allocator.cc",),
     "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),

@@ -2,16 +2,13 @@
 # except main() is in an archive, which tests link too.
 
 # For --version: the I/O backends that are compiled in, and the linked libraries.
-set(transports "")
+set(transports asio)
 set(libraries "OpenSSL ${OPENSSL_VERSION}" "zlib ${ZLIB_VERSION_STRING}")
-if(GOSSIPOD_WITH_ASIO)
-  list(APPEND transports asio)
-  file(STRINGS ${GOSSIPOD_ASIO_INCLUDE}/asio/version.hpp asio_version REGEX "define ASIO_VERSION ")
-  if(asio_version MATCHES "// ([0-9.]+)")  # "#define ASIO_VERSION 102201 // 1.22.1"
-    list(APPEND libraries "Asio ${CMAKE_MATCH_1}")
-  else()
-    list(APPEND libraries Asio)
-  endif()
+file(STRINGS ${GOSSIPOD_ASIO_INCLUDE}/asio/version.hpp asio_version REGEX "define ASIO_VERSION ")
+if(asio_version MATCHES "// ([0-9.]+)")  # "#define ASIO_VERSION 102201 // 1.22.1"
+  list(APPEND libraries "Asio ${CMAKE_MATCH_1}")
+else()
+  list(APPEND libraries Asio)
 endif()
 get_property(links GLOBAL PROPERTY gossipod_links)
 list(REMOVE_DUPLICATES links)
@@ -25,9 +22,6 @@ foreach(link IN LISTS links)
     endif()
   endif()
 endforeach()
-if(NOT transports)
-  set(transports none)
-endif()
 list(JOIN transports ", " transports)
 list(JOIN libraries ", " libraries)
 set(said "GOSSIPOD_TRANSPORTS=\"${transports}\"" "GOSSIPOD_LIBRARIES=\"${libraries}\"")
@@ -46,6 +40,7 @@ if(gossipod_merged)
 endif()
 set_target_properties(gossipod_app PROPERTIES
   UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
+target_include_directories(gossipod_app SYSTEM PRIVATE ${GOSSIPOD_BEAST_INCLUDE})
 target_compile_options(gossipod_app PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 foreach(archive IN LISTS archives)
   target_link_libraries(${archive} PRIVATE gossipod_options PUBLIC
@@ -92,11 +87,8 @@ add_subdirectory(checks)
 add_subdirectory(node)
 add_subdirectory(run)
 add_subdirectory(demo)
-if(GOSSIPOD_WITH_ASIO)
-  target_compile_definitions(gossipod_app PUBLIC GOSSIPOD_WITH_AGENT)
-  add_subdirectory(agent)
-  add_subdirectory(client)
-endif()
+add_subdirectory(agent)
+add_subdirectory(client)
 
 if(gossipod_merged)
   # The linker keeps the first copy of an inline function, and it reads objects before archives. So
@@ -114,7 +106,7 @@ set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
 target_link_libraries(gossipod_command PRIVATE gossipod_options ${archives})
 target_link_options(gossipod_command PRIVATE ${gossipod_runtime_options})
-target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see os/eager_binding.h
+target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see ensure_eager_binding()
 # The kernel maps code in blocks, so unused functions would add to the agent's resident memory.
 target_link_options(gossipod_command PRIVATE
   $<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:LINKER:--gc-sections>)

@@ -3,6 +3,7 @@
 //
 // Exit codes: 0 all is well, 1 it could not be done, 2 the command line makes no sense.
 // Of `run`: the service's. Of `agent` and its clients: Serf's.
+#include <sys/auxv.h>
 #include <sys/random.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -11,9 +12,11 @@
 #include <algorithm>
 #include <array>
 #include <cstdint>
+#include <cstdlib>
 #include <optional>
 #include <sstream>
 #include <string>
+#include <string_view>
 #include <system_error>
 #include <utility>
 #include <variant>
@@ -29,7 +32,6 @@
 #include "app/options/flag_hint.h"
 #include "app/options/help_text.h"
 #include "app/options/key_sources.h"
-#include "app/os/eager_binding.h"
 #include "app/os/orphan_reaper.h"
 #include "app/os/output.h"
 #include "app/reference.h"
@@ -68,7 +70,6 @@ void begin_as(const NodeOptions& options) {
   for (const std::string& warning : options.warnings) print_error(warning);
 }
 
-#ifdef GOSSIPOD_WITH_AGENT
 // The exit code; none if it is no command of Serf's.
 std::optional<int> run_as_serf(Words& words) {
   if (words.front() != "agent") return client::run(words);
@@ -89,15 +90,6 @@ bool is_agent_flag(const std::string& name) {
   return name.starts_with("config-") ||
          std::ranges::count(agent::all_settings(), name, &agent::Setting::flag_name) > 0;
 }
-#else
-std::optional<int> run_as_serf(Words& words) {
-  if (words.front() != "agent") return std::nullopt;
-  return refuse("this build has no agent: it needs -DGOSSIPOD_ASIO=ON");
-}
-
-void name_serfs_commands(CLI::App&) {}
-bool is_agent_flag(const std::string&) { return false; }
-#endif
 
 // Explains the first flag that is misspelled or written as the agent takes it; else returns "".
 std::string flag_hint(const CLI::App& command, const Words& words) {
@@ -219,6 +211,27 @@ std::optional<Signals::Set> signals_of(std::string_view subcommand) {
   if (subcommand == "node") return Signals::Set::stop;
   if (subcommand == "run") return Signals::Set::forwarded;
   return std::nullopt;
+}
+
+// Executes this program again with LD_BIND_NOW set, unless it is set already. Child processes do
+// not inherit the variable. It returns if the program cannot be executed.
+//
+// glibc resolves a library function on its first call, and meanwhile saves the vector registers on
+// the stack. If they hold a key, that copy outlives the key. Linking with -z now is not enough,
+// because it does not apply to calls from shared libraries such as libstdc++.
+void ensure_eager_binding(char** argv) {
+  constexpr auto variable = "LD_BIND_NOW", marker = "gossipod";
+  const char* const given = std::getenv(variable);
+  const std::string_view value = given == nullptr ? "" : given;
+  if (!value.empty() && value != marker) return;
+  // The loader may remove the variable from a privileged process, which would then loop. Without
+  // AT_BASE, the program is static or was passed to the loader, whose options would be lost.
+  const bool restartable = getauxval(AT_SECURE) == 0 && getauxval(AT_BASE) != 0;
+  if (value.empty() && restartable && setenv(variable, marker, 1) == 0) {
+    // NOLINTNEXTLINE(performance-no-int-to-ptr): the entry is an address
+    execv(reinterpret_cast<const char*>(getauxval(AT_EXECFN)), argv);
+  }
+  unsetenv(variable);
 }
 
 }  // namespace

@@ -26,7 +26,6 @@ std::string option_reference() {
          {"node", spelling(node_flag_of(option))},
          {"agent", spelling(agent_key_of(option))}});
   }
-#ifdef GOSSIPOD_WITH_AGENT
   for (const agent::Setting& setting : agent::all_settings()) {
     if (setting.option() != nullptr) continue;
     json["agent"].push_back({{"name", setting.key},
@@ -37,7 +36,6 @@ std::string option_reference() {
                              {"help", setting.help},
                              {"flag", setting.flag_name()}});
   }
-#endif
   return json.dump(2) + "\n";
 }
 

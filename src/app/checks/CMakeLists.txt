@@ -1,8 +1,9 @@
 gossipod_app_sources(checks
-  check.cc check_connection.cc check_loop.cc command_check.cc detached_thread.cc flap_damper.cc
-  health.cc health_watch.cc host_lookup.cc http_check.cc http_response.cc leftovers.cc)
+  check.cc check_loop.cc command_check.cc flap_damper.cc health_watch.cc http_check.cc
+  tcp_check.cc)
+gossipod_app_sources(catalog http_response.cc)  # the unit that already compiles Beast
 if(GOSSIPOD_WITH_TLS)
-  gossipod_app_sources(checks https_check.cc https_context.cc https_session.cc trust_store.cc)
+  gossipod_app_sources(checks https_check.cc)
   target_compile_definitions(gossipod_app PUBLIC GOSSIPOD_WITH_TLS)
   target_link_libraries(gossipod_app PRIVATE OpenSSL::SSL)
 endif()

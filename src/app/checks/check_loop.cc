@@ -1,23 +1,18 @@
 #include "app/checks/check_loop.h"
 
-#include <sys/resource.h>
+#include <gossipod/asio_loop.h>
 
-#include <algorithm>
+#include "app/net/on_io.h"
 
 namespace gossipod::app {
-namespace {
 
-std::size_t share_of_descriptors(rlim_t divisor) {
-  rlimit limit{};
-  getrlimit(RLIMIT_NOFILE, &limit);
-  return std::max<rlim_t>(1, limit.rlim_cur / divisor);
+// A run has up to four descriptors.
+CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {}
+
+Loop& CheckLoop::resolver_loop() {
+  if (!resolver_loop_) resolver_loop_ = std::make_unique<AsioLoop>(io_);
+  return *resolver_loop_;
 }
-
-}  // namespace
-
-// A run has up to four descriptors and a leftover two, so a fifth of the limit always remains.
-CheckLoop::CheckLoop()
-    : leftovers_{poller_, share_of_descriptors(16)}, runs_max_{share_of_descriptors(6)} {}
 
 void CheckLoop::acquire(const void* owner, std::function<void()> start) {
   waiting_.emplace_back(owner, std::move(start));
@@ -27,7 +22,7 @@ void CheckLoop::acquire(const void* owner, std::function<void()> start) {
 void CheckLoop::release(const void* owner) {
   if (running_.erase(owner) == 0)
     waiting_.remove_if([&](const auto& request) { return request.first == owner; });
-  if (!waiting_.empty()) next_.start(Poller::now(), {}, [this] { start_next(); });
+  if (!waiting_.empty()) call_after(next_, {}, [this] { start_next(); });
 }
 
 void CheckLoop::start_next() {

@@ -1,8 +1,12 @@
 // CheckLoop: the event loop and the limited resources that all checks of a process share.
 //
-// Threads: the one that runs poller().
+// Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
 
+#include <gossipod/loop.h>
+
+#include <asio/io_context.hpp>
+#include <asio/steady_timer.hpp>
 #include <cstddef>
 #include <functional>
 #include <list>
@@ -10,23 +14,22 @@
 #include <set>
 #include <utility>
 
-#include "app/checks/host_lookup.h"
-#include "app/checks/leftovers.h"
-#include "app/os/poller.h"
+#include "app/os/leftovers.h"
+
+struct ssl_ctx_st;
 
 namespace gossipod::app {
 
-class HttpsContext;
-
 class CheckLoop {
  public:
-  CheckLoop();
+  explicit CheckLoop(asio::io_context& io);
 
-  [[nodiscard]] Poller& poller() { return poller_; }
-  [[nodiscard]] HostLookups& lookups() { return lookups_; }
+  [[nodiscard]] asio::io_context& io() { return io_; }
+  // The same loop, for the library's resolver.
+  [[nodiscard]] Loop& resolver_loop();
   [[nodiscard]] Leftovers& leftovers() { return leftovers_; }
   // Null until the first HTTPS check sets it.
-  [[nodiscard]] std::shared_ptr<HttpsContext>& https_context() { return https_context_; }
+  [[nodiscard]] std::shared_ptr<ssl_ctx_st>& tls_context() { return tls_context_; }
 
   // Calls `start`, in the order of the requests, once one more run leaves enough descriptors for
   // the rest of the process.
@@ -37,14 +40,14 @@ class CheckLoop {
  private:
   void start_next();
 
-  Poller poller_;
-  HostLookups lookups_;
+  asio::io_context& io_;
+  std::unique_ptr<Loop> resolver_loop_;
   Leftovers leftovers_;
-  std::shared_ptr<HttpsContext> https_context_;
+  std::shared_ptr<ssl_ctx_st> tls_context_;
   const std::size_t runs_max_;
   std::set<const void*> running_;
   std::list<std::pair<const void*, std::function<void()>>> waiting_;
-  Poller::Wait next_{poller_};
+  asio::steady_timer next_{io_};
 };
 
 }  // namespace gossipod::app

@@ -3,25 +3,33 @@
 #include <algorithm>
 #include <utility>
 
-#include "app/checks/check_connection.h"
-#include "app/checks/command_check.h"
+#include "app/checks/check_run.h"
 #include "app/checks/http_check.h"
-#include "app/checks/https_check.h"
+#include "app/checks/tcp_check.h"
+#include "app/net/on_io.h"
 
 namespace gossipod::app {
 namespace {
 
-std::unique_ptr<CheckRun> start_run(CheckLoop& loop, const CheckDefinition& check,
-                                    const CheckRun::Done& done) {
+std::shared_ptr<CheckRun> make_check_run(CheckLoop& loop, const CheckDefinition& check) {
 #ifdef GOSSIPOD_WITH_TLS
-  if (check.uses_tls()) return start_https_check(loop, check, done);
+  if (check.uses_tls()) return make_https_check(loop, check);
 #endif
-  if (check.kind == CheckDefinition::Kind::http) return start_http_check(loop, check, done);
-  if (check.kind == CheckDefinition::Kind::tcp) return start_tcp_check(loop, check, done);
-  return start_command_check(loop, check, done);
+  if (check.kind == CheckDefinition::Kind::http) return std::make_shared<HttpCheck>(loop, check);
+  if (check.kind == CheckDefinition::Kind::tcp) return std::make_shared<TcpCheck>(loop, check);
+  return make_command_check(loop, check);
 }
 
 }  // namespace
+
+ServiceHealth Health::on_check(bool passed) {
+  (passed ? failures_ : successes_) = 0;
+  int& count = passed ? successes_ : failures_;
+  const int needed = passed ? successes_needed_ : failures_needed_;
+  if (count < needed) ++count;
+  if (count >= needed) health_ = passed ? ServiceHealth::passing : ServiceHealth::failing;
+  return health_;
+}
 
 HealthWatch::HealthWatch(CheckLoop& loop, CheckDefinition check, const Options& options,
                          OnResult on_result)
@@ -30,28 +38,32 @@ HealthWatch::HealthWatch(CheckLoop& loop, CheckDefinition check, const Options& 
       on_result_{std::move(on_result)},
       thresholds_{check_, options.initial},
       interval_{std::min(options.startup_interval.value_or(check_.interval), check_.interval)},
-      wait_{loop.poller()} {
-  schedule(Poller::now());
+      timer_{std::make_shared<asio::steady_timer>(loop.io())} {
+  schedule({});
 }
 
-HealthWatch::~HealthWatch() { loop_.release(this); }
+HealthWatch::~HealthWatch() {
+  if (run_) run_->cancel();
+  loop_.release(this);
+}
 
-void HealthWatch::schedule(Poller::Time time) {
-  wait_.start(time, {}, [this] { loop_.acquire(this, [this] { start(); }); });
+void HealthWatch::schedule(Duration delay) {
+  call_after(*timer_, delay, [this, timer = std::weak_ptr{timer_}] {
+    if (!timer.expired()) loop_.acquire(this, [this] { start(); });
+  });
 }
 
 void HealthWatch::start() {
-  started_ = Poller::now();
-  run_ = start_run(loop_, check_, [this](const CheckResult& result) {
-    wait_.start(Poller::now(), {}, [this, result] { finish(result); });
-  });
+  started_ = std::chrono::steady_clock::now();
+  const auto run = run_ = make_check_run(loop_, check_);
+  run->start([this](CheckResult result) { finish(std::move(result)); });
 }
 
 void HealthWatch::finish(CheckResult result) {
   run_.reset();
   loop_.release(this);
   if (result.passed) interval_ = check_.interval;
-  schedule(Poller::after(interval_, started_));
+  schedule(interval_ - (std::chrono::steady_clock::now() - started_));
   interval_ += std::min(interval_ / 10, check_.interval - interval_);
   result.output.resize(std::min(result.output.size(), check_output_bytes_max));
   if (std::exchange(last_warning_, result.warning) == result.warning) result.warning.clear();

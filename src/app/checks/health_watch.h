@@ -5,18 +5,39 @@
 
 #include <gossipod/time.h>
 
+#include <asio/steady_timer.hpp>
+#include <chrono>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 
 #include "app/checks/check.h"
-#include "app/checks/check_definition.h"
 #include "app/checks/check_loop.h"
-#include "app/checks/health.h"
 #include "app/services/service_tag.h"
 
 namespace gossipod::app {
+
+class CheckRun;
+
+// Derives a service's health from consecutive check results.
+class Health {
+ public:
+  Health(const CheckDefinition& check, ServiceHealth initial)
+      : successes_needed_{check.success_before_passing},
+        failures_needed_{check.failures_before_critical},
+        health_{initial} {}
+
+  // Returns the health after this result.
+  ServiceHealth on_check(bool passed);
+
+ private:
+  const int successes_needed_;
+  const int failures_needed_;
+  int successes_ = 0;
+  int failures_ = 0;
+  ServiceHealth health_;
+};
 
 class HealthWatch {
  public:
@@ -35,7 +56,7 @@ class HealthWatch {
   HealthWatch& operator=(const HealthWatch&) = delete;
 
  private:
-  void schedule(Poller::Time time);
+  void schedule(Duration delay);
   void start();
   void finish(CheckResult result);
 
@@ -44,10 +65,11 @@ class HealthWatch {
   const OnResult on_result_;
   Health thresholds_;
   Duration interval_;
-  Poller::Time started_{};
+  std::chrono::steady_clock::time_point started_;
   std::string last_warning_;
-  std::unique_ptr<CheckRun> run_;
-  Poller::Wait wait_;
+  std::shared_ptr<CheckRun> run_;
+  // Shared, so that a wait that has already expired can tell that this watch is gone.
+  const std::shared_ptr<asio::steady_timer> timer_;
 };
 
 }  // namespace gossipod::app

@@ -1,35 +1,36 @@
-// The HTTP health check: one request, judged by its status code.
-//
-// Redirects are not followed.
+// HttpCheck: sends one request, and passes if a complete response with a 2xx status arrives within
+// the timeout. Redirects are not followed.
 #pragma once
 
-#include <gossipod/error.h>
-
-#include <memory>
+#include <array>
+#include <asio/buffer.hpp>
 #include <string>
-#include <string_view>
 
-#include "app/checks/check.h"
-#include "app/checks/check_connection.h"
-#include "app/checks/https_session.h"
+#include "app/checks/http_response.h"
+#include "app/checks/tcp_check.h"
 
 namespace gossipod::app {
 
-struct HttpTarget {
-  CheckAddress address;
-  std::string host;  // the Host header
-  std::string path;  // including the query
+class HttpCheck : public TcpCheck {
+ public:
+  using TcpCheck::TcpCheck;
+
+ protected:
+  // The HTTPS check overrides these.
+  virtual void write_some(asio::const_buffer bytes, const Step& next);
+  virtual void read_some(asio::mutable_buffer bytes, const Step& next);
+  [[nodiscard]] virtual bool is_established() { return true; }
+  [[nodiscard]] virtual std::string describe(std::error_code error) { return error.message(); }
+
+ private:
+  void on_connected() override;
+  void write(asio::const_buffer rest);
+  void read();
+  void fail(const std::string& why);
+
+  std::string request_;
+  std::array<char, 16384> received_{};
+  HttpResponse response_{check_.method == "HEAD"};
 };
-
-// Parses a URL such as "http://127.0.0.1:8080/health". Fails with invalid_config.
-[[nodiscard]] Result<HttpTarget> parse_http_url(std::string_view url);
-// Validates the URL, the method, the headers and the TLS server name.
-[[nodiscard]] Result<void> validate_http_check(const CheckDefinition& check);
-
-// Passes if a complete response with a 2xx status arrives within the timeout. An https URL needs
-// `tls`; see start_https_check().
-[[nodiscard]] std::unique_ptr<CheckRun> start_http_check(
-    CheckLoop& loop, const CheckDefinition& check, const CheckRun::Done& done,
-    std::unique_ptr<HttpsSession> tls = nullptr);
 
 }  // namespace gossipod::app

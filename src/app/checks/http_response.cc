@@ -1,110 +1,102 @@
 #include "app/checks/http_response.h"
 
 #include <algorithm>
+#include <array>
+#include <boost/beast/http/buffer_body.hpp>
+#include <boost/beast/http/parser.hpp>
+#include <cstdint>
 #include <utility>
 
 #include "app/checks/check.h"
-#include "app/text/text.h"
 #include "base/text.h"
 
 namespace gossipod::app {
 namespace {
 
+// Also for a trailer. Some versions of Beast throw if they are given a field of 64 KiB.
+constexpr std::size_t response_header_bytes_max = std::size_t{60} * 1024;
 constexpr std::string_view no_final_status = "the response has no final HTTP status";
-constexpr std::string_view invalid_chunk = "the response has an invalid chunk";
-
-void append_limited(std::string& text, std::string_view more) {
-  text += more.substr(0, check_output_bytes_max - text.size());
-}
-
-// Returns the code of a line such as "HTTP/1.1 200 OK".
-std::optional<unsigned> parse_status_line(std::string_view line) {
-  if (!take_until(line, ' ').starts_with("HTTP/1.")) return std::nullopt;
-  line = trimmed(line);
-  const std::string_view digits = line.substr(0, line.find_first_of(" \t"));
-  const std::uint64_t status = parse_number(digits, 10).value_or(0);
-  if (digits.size() != 3 || status < 100) return std::nullopt;
-  return static_cast<unsigned>(status);
-}
 
 }  // namespace
 
-void HttpResponse::add(std::string_view bytes) {
-  while (!bytes.empty() && !finished()) {
-    if (part_ == Part::body) {
-      take_body(bytes);
-      continue;
-    }
-    const bool has_line_end = bytes.find('\n') != std::string_view::npos;
-    append_limited(line_, take_until(bytes, '\n'));
-    if (has_line_end) on_line(trimmed(std::exchange(line_, {})));
-  }
-}
+struct HttpResponse::Parser : boost::beast::http::response_parser<boost::beast::http::buffer_body> {
+};
 
-void HttpResponse::close() {
-  const bool in_header = part_ == Part::header && (has_header_ || !trimmed(line_).empty());
-  if (!line_.empty()) add("\n");
-  if (finished()) return;
-  if (!has_final_status()) return fail(no_final_status);
-  if (part_ == Part::header) part_ = part_after_header();
-  if (in_header || (part_ < Part::trailer && (chunked_ || remaining_)))
-    return fail("the connection was closed before the end of the response");
-  part_ = Part::end;
-}
+HttpResponse::HttpResponse(bool is_head) : is_head_{is_head} {}
+HttpResponse::~HttpResponse() = default;
+
+bool HttpResponse::is_complete() const { return error_.empty() && parser_ && parser_->is_done(); }
 
 std::string HttpResponse::summary() const {
-  if (!has_final_status()) return {};
+  if (status_ < 200) return {};
   return body_.empty() ? status_line_ : status_line_ + '\n' + body_;
 }
 
-void HttpResponse::take_body(std::string_view& bytes) {
-  const std::size_t count = std::min<std::uint64_t>(bytes.size(), remaining_.value_or(UINT64_MAX));
-  append_limited(body_, bytes.substr(0, count));
-  bytes.remove_prefix(count);
-  if (remaining_) *remaining_ -= count;
-  if (remaining_ == 0U) part_ = chunked_ ? Part::chunk_end : Part::end;
-}
-
-void HttpResponse::on_line(std::string_view line) {
-  if (part_ == Part::status) {
-    status_ = parse_status_line(line).value_or(0);
-    status_line_ = line;
-    part_ = Part::header;
-    if (status_ == 0) fail(no_final_status);
-  } else if (part_ == Part::header) {
-    if (has_final_status()) on_header(line);
-    if (line.empty()) part_ = part_after_header();
-  } else if (part_ == Part::chunk_size) {
-    remaining_ = parse_number(trimmed(take_until(line, ';')), 16);
-    part_ = remaining_ == 0U ? Part::trailer : Part::body;
-    if (!remaining_) fail(invalid_chunk);
-  } else if (part_ == Part::chunk_end) {
-    part_ = Part::chunk_size;
-    if (!line.empty()) fail(invalid_chunk);
-  } else if (line.empty()) {
-    part_ = Part::end;
+void HttpResponse::add(std::string_view bytes) {
+  while (!bytes.empty() && error_.empty() && !(parser_ && parser_->is_header_done())) {
+    const bool has_line_end = bytes.contains('\n');
+    line_ += take_until(bytes, '\n');
+    if (header_bytes_ + line_.size() > response_header_bytes_max) {
+      error_ = "the response's header is too large";
+    } else if (has_line_end) {
+      on_header_line(std::exchange(line_, {}));
+    }
   }
+  if (bytes.empty()) return;
+  unparsed_ += bytes;
+  parse();
 }
 
-void HttpResponse::on_header(std::string_view line) {
-  has_header_ = true;
-  const std::string name = upper_case(take_until(line, ':'));
-  if (name == "TRANSFER-ENCODING") chunked_ = upper_case(line).ends_with("CHUNKED");
-  if (name != "CONTENT-LENGTH") return;
-  remaining_ = parse_number(trimmed(take_until(line, ',')), 10);
-  if (!remaining_) fail("the response has an invalid Content-Length");
+// Beast rejects what shell scripts often serve: bare LF line endings, a status line without a
+// reason, and text in place of a header field.
+void HttpResponse::on_header_line(std::string line) {
+  line.erase(line.find_last_not_of(" \t\r") + 1);
+  header_bytes_ += line.size() + 2;
+  if (parser_) {
+    if (line.empty() || line.contains(':')) unparsed_ += line + "\r\n";
+    if (line.empty()) parse();
+    if (line.empty() && status_ < 200) parser_.reset();  // skips an interim response
+    return;
+  }
+  parser_ = std::make_unique<Parser>();
+  parser_->header_limit(UINT32_MAX);
+  parser_->body_limit(UINT64_MAX);
+  parser_->skip(is_head_);
+  unparsed_ = line + " \r\n";
+  status_line_ = std::move(line);
+  parse();
+  status_ = unparsed_.empty() ? parser_->get().result_int() : 0;
+  if (status_ < 100) error_ = no_final_status;
 }
 
-HttpResponse::Part HttpResponse::part_after_header() const {
-  if (!has_final_status()) return Part::status;
-  if (is_head_ || status_ == 204 || status_ == 304) return Part::end;
-  if (chunked_) return Part::chunk_size;
-  return remaining_ == 0U ? Part::end : Part::body;
+void HttpResponse::parse() {
+  std::array<char, response_header_bytes_max> body;
+  boost::beast::error_code error;
+  std::string_view rest = unparsed_;
+  while (!rest.empty() && !error && error_.empty() && !parser_->is_done()) {
+    auto& room = parser_->get().body() = {.data = body.data(), .size = body.size()};
+    const boost::asio::const_buffer input{rest.data(), std::min(rest.size(), body.size())};
+    rest.remove_prefix(parser_->put(input, error));
+    body_.append(body.data(),
+                 std::min(body.size() - room.size, check_output_bytes_max - body_.size()));
+  }
+  unparsed_.erase(0, unparsed_.size() - rest.size());
+  if (error && (error != boost::beast::http::error::need_more || unparsed_.size() > body.size()))
+    error_ = "the response is invalid: " + error.message();
 }
 
-void HttpResponse::fail(std::string_view why) {
-  error_ = why;
-  part_ = Part::end;
+void HttpResponse::close() {
+  if (!parser_ && !line_.empty()) add("\n");
+  // A status line alone is a response.
+  if (parser_ && !parser_->is_header_done() && line_.empty() && unparsed_.empty()) add("\n");
+  if (!error_.empty() || is_complete()) return;
+  if (status_ < 200) {
+    error_ = no_final_status;
+    return;
+  }
+  boost::beast::error_code error;
+  parser_->put_eof(error);
+  if (error) error_ = "the connection was closed before the end of the response";
 }
 
 }  // namespace gossipod::app

@@ -34,11 +34,6 @@ namespace fs = std::filesystem;
 // Far beyond what each step takes: it is there so that the demo ends.
 constexpr auto stage_patience = 20s;
 constexpr int members_at_first = 5;
-#ifdef GOSSIPOD_WITH_AGENT
-constexpr bool with_agent = true;
-#else
-constexpr bool with_agent = false;
-#endif
 
 MemberState state_from(std::string_view text) {
   for (const MemberState state : {MemberState::alive, MemberState::suspect, MemberState::dead}) {
@@ -296,7 +291,6 @@ class Demo {
   }
 
   bool show_agents() {
-    if (!with_agent) return true;
     say("three Serf-compatible agents start, each with a query handler");
     const auto has = [](const Node& node, const std::string& text) {
       return node.text.find(text) != std::string::npos;

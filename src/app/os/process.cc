@@ -1,8 +1,10 @@
 #include "app/os/process.h"
 
 #include <fcntl.h>
+#include <poll.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -80,7 +82,6 @@ bool close_descriptors_from([[maybe_unused]] unsigned first) {
   if (getppid() != launch.parent) _exit(1);
   char* const* const environment = launch.environment.empty() ? environ : launch.environment.data();
   for (char* value : launch.pid_values) std::to_chars(value, value + pid_digits_max, getpid());
-  if (const auto& limit = launch.options.lock_limit) setrlimit(RLIMIT_LOCKS, &*limit);
   int report = launch.report.get();
   if (launch.options.inherit) {
     std::signal(SIGCHLD, launch.inherited_sigchld);
@@ -213,6 +214,12 @@ std::vector<int> open_descriptors() {
   return all;
 }
 
+std::size_t share_of_descriptors(std::size_t divisor) {
+  rlimit limit{};
+  getrlimit(RLIMIT_NOFILE, &limit);
+  return std::max<rlim_t>(1, limit.rlim_cur / divisor);
+}
+
 Fd open_exit_notice(pid_t pid) { return Fd{static_cast<int>(syscall(SYS_pidfd_open, pid, 0))}; }
 
 bool read_available(int pipe, std::string& text) {
@@ -227,6 +234,11 @@ bool read_available(int pipe, std::string& text) {
 
 void read_or_close(runtime::Fd& pipe, std::string& text) {
   if (pipe && !read_available(pipe.get(), text)) pipe = {};
+}
+
+void await_readable(const runtime::Fd& first, const runtime::Fd& second, int timeout_ms) {
+  std::array<pollfd, 2> polled{{{first.get(), POLLIN, 0}, {second.get(), POLLIN, 0}}};
+  poll(polled.data(), polled.size(), timeout_ms);
 }
 
 std::vector<std::string> environment_without(const std::vector<std::string>& prefixes) {

@@ -5,11 +5,11 @@
 // outlive the child, because its exit triggers `parent_death_signal`.
 #pragma once
 
-#include <sys/resource.h>
 #include <sys/types.h>
 
 #include <chrono>
 #include <csignal>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -42,7 +42,6 @@ class Process {
     // False: start() returns before the program is loaded, which can hang on a dead mount. See
     // exec_error().
     bool await_exec = true;
-    std::optional<rlimit> lock_limit{};  // RLIMIT_LOCKS; see ProcessMark
   };
   struct Exit {
     static constexpr int signal_base = 128;
@@ -83,6 +82,8 @@ class Process {
 };
 
 [[nodiscard]] std::vector<int> open_descriptors();  // includes the one used to list them
+// That fraction of the open-file limit, but at least 1.
+[[nodiscard]] std::size_t share_of_descriptors(std::size_t divisor);
 // Becomes readable when the process exits. Empty before Linux 5.3.
 [[nodiscard]] runtime::Fd open_exit_notice(pid_t pid);
 
@@ -94,6 +95,8 @@ inline constexpr std::chrono::seconds late_output_wait{1};
 bool read_available(int pipe, std::string& text);
 // The same, but closes the pipe at end of file. It may be closed already.
 void read_or_close(runtime::Fd& pipe, std::string& text);
+// Blocks until one of the pipes is readable. A negative timeout is no limit.
+void await_readable(const runtime::Fd& first, const runtime::Fd& second, int timeout_ms);
 
 // Our environment, without the entries (NAME=VALUE) that start with one of the prefixes.
 [[nodiscard]] std::vector<std::string> environment_without(

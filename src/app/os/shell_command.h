@@ -8,12 +8,9 @@
 
 #include <cstddef>
 #include <functional>
-#include <map>
-#include <memory>
-#include <mutex>
 #include <string>
 
-#include "app/os/finished_runs.h"
+#include "app/os/leftovers.h"
 
 namespace gossipod::app {
 
@@ -31,15 +28,9 @@ class Shell {
 
  private:
   // Returns false if a killed process of the command survives.
-  bool await_killed(const FinishedRuns::Command& command);
-  // Returns FinishedRuns::limit_warning().
-  std::string end(const FinishedRuns::Command& command, ProcessTree run,
-                  ProcessTree::Outcome outcome);
+  bool await_killed(const Leftovers::Command& command);
 
-  std::mutex mutex_;
-  FinishedRuns finished_;
-  // Each thread that discards late output of the command holds a copy.
-  std::map<FinishedRuns::Command, std::shared_ptr<void>> readers_;
+  Leftovers leftovers_;
 };
 
 }  // namespace gossipod::app

@@ -1,6 +1,12 @@
 #include "app/os/signals.h"
 
+#include <poll.h>
+#include <sys/eventfd.h>
+
+#include <array>
+#include <cerrno>
 #include <csignal>
+#include <system_error>
 #include <utility>
 
 namespace gossipod::app {
@@ -77,9 +83,16 @@ std::optional<signalfd_siginfo> Signals::next() const {
 }
 
 SignalThread::SignalThread(std::function<void(const signalfd_siginfo&)> handler, Signals::Set set)
-    : signals_{set}, thread_{signals_.descriptor(), [this, handler = std::move(handler)] {
-                               if (const auto info = signals_.next()) handler(*info);
-                             }} {}
+    : signals_{set}, stop_{eventfd(0, EFD_CLOEXEC)} {
+  if (!stop_) throw std::system_error{errno, std::generic_category(), "event loop"};
+  thread_ = std::jthread{[this, handler = std::move(handler)](const std::stop_token& stop) {
+    const std::stop_callback wake{stop, [this] { eventfd_write(stop_.get(), 1); }};
+    std::array<pollfd, 2> polled{{{signals_.descriptor(), POLLIN, 0}, {stop_.get(), POLLIN, 0}}};
+    while (poll(polled.data(), polled.size(), -1) < 0 || polled[1].revents == 0) {
+      if (const auto info = signals_.next()) handler(*info);
+    }
+  }};
+}
 
 StopRequests::Kind StopRequests::on_signal() {
   const auto now = std::chrono::steady_clock::now();

@@ -7,8 +7,8 @@
 #include <csignal>
 #include <functional>
 #include <optional>
+#include <thread>
 
-#include "app/os/poller.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
@@ -42,7 +42,8 @@ class Signals {
   runtime::Fd descriptor_;
 };
 
-// Calls `handler` on a dedicated thread for each signal of the set.
+// Calls `handler` on a dedicated thread for each signal of the set. The destructor waits for the
+// call. Like std::thread, the constructor throws std::system_error if resources are exhausted.
 class SignalThread {
  public:
   explicit SignalThread(std::function<void(const signalfd_siginfo&)> handler,
@@ -50,7 +51,8 @@ class SignalThread {
 
  private:
   Signals signals_;
-  PollerThread thread_;
+  runtime::Fd stop_;  // an eventfd
+  std::jthread thread_;
 };
 
 // The first stop signal requests a graceful shutdown, and a later one an immediate exit. Signals

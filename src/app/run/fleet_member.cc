@@ -3,20 +3,21 @@
 
 #include <algorithm>
 #include <chrono>
+#include <functional>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <utility>
 
 #include "app/agent/config/member_keys.h"
+#include "app/checks/check.h"
 #include "app/checks/flap_damper.h"
-#include "app/checks/http_check.h"
 #include "app/net/start_retry.h"
 #include "app/os/state_folder.h"
 #include "app/run/agent_watch.h"
-#include "app/run/fleet_events.h"
 #include "app/run/port_watch.h"
 #include "app/run/run_member.h"
+#include "app/text/event_json.h"
 #include "app/text/text.h"
 #include "base/secret.h"
 #include "base/text.h"
@@ -32,14 +33,52 @@ ServiceHealth initial_fleet_health(const RunOptions& options) {
 std::vector<Endpoint> checked_endpoints(const std::optional<CheckDefinition>& check,
                                         const Endpoint& own) {
   if (!check || check->kind == CheckDefinition::Kind::command) return {};
-  const CheckAddress address = check->kind == CheckDefinition::Kind::http
-                                   ? parse_http_url(check->target)->address
-                                   : parse_check_address(check->target).value();
+  const CheckTarget address = *parse_check_target(*check);
   const auto endpoint =
       Endpoint::from_ip(address.host == "localhost" ? "127.0.0.1" : address.host, address.port);
   if (endpoint && (endpoint->is_loopback() || endpoint->ip == own.ip)) return {*endpoint};
   return {};
 }
+
+// Prints the membership events and user events.
+class FleetEvents final : public EventHandler, public serf::Handler {
+ public:
+  using Observer = std::function<void(const serf::Event&)>;  // may be empty
+
+  FleetEvents(const RunContext& context, Observer observer)
+      : context_{context}, observer_{std::move(observer)} {}
+
+  void on_event(const Event& event) override {
+    if (!context_.is_verbose()) return;
+    // The metadata is MessagePack, so show the tags instead.
+    const serf::Tags tags =
+        event.member.metadata.empty() ? serf::Tags{} : serf::tags_of(event.member.metadata);
+    Event shown = event;
+    shown.member.metadata = tags_text(tags);
+    if (!context_.options.node.json) {
+      context_.output.write(context_.presenter.event(shown));
+      return;
+    }
+    Json json = event_json(shown);
+    if (json.contains("addr")) json["tags"] = tags;
+    context_.output.write(json_line(json));
+  }
+
+  void on_event(const serf::Event& event) override {
+    if (observer_) observer_(event);
+    if (event.kind == serf::Event::Kind::name_lost) {
+      context_.output.write(context_.presenter.failed(
+          "name",
+          "another member has this name, so the service is not advertised; choose another --name"));
+    } else if (event.kind == serf::Event::Kind::user && context_.options.node.json) {
+      context_.output.write(json_line(user_event_json(event)));
+    }
+  }
+
+ private:
+  const RunContext context_;
+  const Observer observer_;
+};
 
 class FleetMember final : public RunMember {
  public:

@@ -2,15 +2,19 @@
 
 #include <unistd.h>
 
+#include <asio/io_context.hpp>
 #include <atomic>
 #include <cerrno>
 #include <chrono>
 #include <csignal>
 #include <cstring>
+#include <format>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
+#include <thread>
+#include <utility>
 
 #include "app/checks/health_watch.h"
 #include "app/node/json_lines.h"
@@ -20,11 +24,11 @@
 #include "app/os/output.h"
 #include "app/os/process.h"
 #include "app/os/signals.h"
-#include "app/run/quiet_lines.h"
 #include "app/run/run_member.h"
 #include "app/run/signal_relay.h"
 #include "app/run/unit_relay.h"
 #include "app/services/run_protocol.h"
+#include "app/text/text.h"
 
 namespace gossipod::app {
 namespace {
@@ -32,6 +36,40 @@ namespace {
 constexpr Duration failure_timeout = std::chrono::seconds{5};
 constexpr std::chrono::seconds first_join_timeout{2};
 constexpr std::chrono::milliseconds startup_check_interval{50};
+
+// The default output: only errors and the result of --wait-for, in the format of the log.
+class QuietLines final : public Presenter {
+ public:
+  [[nodiscard]] std::string gathered(std::size_t members) const override {
+    return std::format("gossipod: the cluster has {} members\n", members);
+  }
+  [[nodiscard]] std::string joined(const Result<JoinReport>& report) const override {
+    return report ? "" : failed("join", to_string(report.error()));
+  }
+  [[nodiscard]] std::string left(const Result<void>& result) const override {
+    return result ? "" : failed("leave", to_string(result.error()));
+  }
+  [[nodiscard]] std::string failed(std::string_view command, std::string_view why) const override {
+    return std::format("gossipod: {}: {}\n", escaped(command), escaped(why));
+  }
+
+  [[nodiscard]] std::string ready(const Member&) const override { return {}; }
+  [[nodiscard]] std::string event(const Event&) const override { return {}; }
+  [[nodiscard]] std::string members(std::span<const Member>) const override { return {}; }
+  [[nodiscard]] std::string sent(const Result<void>&) const override { return {}; }
+  [[nodiscard]] std::string pinged(std::string_view, const Result<Duration>&) const override {
+    return {};
+  }
+  [[nodiscard]] std::string stats(const Stats&) const override { return {}; }
+  [[nodiscard]] std::string keys(std::span<const std::vector<std::uint8_t>>) const override {
+    return {};
+  }
+  [[nodiscard]] std::string removed(std::string_view, const Result<void>&) const override {
+    return {};
+  }
+  [[nodiscard]] std::string state(std::string_view, const State&) const override { return {}; }
+  [[nodiscard]] std::string trace(const Fact&) const override { return {}; }
+};
 
 std::unique_ptr<Presenter> make_quiet_presenter(const NodeOptions& options) {
   if (options.json) return std::make_unique<JsonLines>();
@@ -51,6 +89,20 @@ int report_start_failure(const std::string& command, int error) {
   return error == ENOENT ? not_found : not_executable;
 }
 
+// Runs the check on a thread of its own.
+class CheckThread {
+ public:
+  CheckThread(const CheckDefinition& check, HealthWatch::OnResult on_result)
+      : watch_{loop_, check, {.startup_interval = startup_check_interval}, std::move(on_result)} {}
+  ~CheckThread() { io_.stop(); }
+
+ private:
+  asio::io_context io_{1};
+  CheckLoop loop_{io_};
+  HealthWatch watch_;
+  std::jthread thread_{[this] { io_.run(); }};
+};
+
 // Joins the cluster and checks the service while it runs.
 class Membership {
  public:
@@ -67,12 +119,7 @@ class Membership {
       };
       seeds_.emplace(given.seeds, join_from_feed(node, presenter, output, give_up), &node);
     }
-    if (const auto& check = options.check) {
-      health_.emplace(checks_, *check,
-                      HealthWatch::Options{.startup_interval = startup_check_interval},
-                      std::bind_front(&Membership::on_check, this));
-      check_thread_.emplace(checks_.poller());
-    }
+    if (options.check) check_.emplace(*options.check, std::bind_front(&Membership::on_check, this));
   }
   ~Membership() { member_.node().stop(); }  // unblocks the members' threads
   Membership(const Membership&) = delete;
@@ -80,8 +127,7 @@ class Membership {
 
   // Blocks until the leave or the failure has been gossiped.
   void end(bool graceful) {
-    check_thread_.reset();
-    health_.reset();
+    check_.reset();
     // A seed that is still processing our join would miss the message and list us as alive.
     if (seeds_) seeds_->await_first_read(first_join_timeout);
     const std::string_view by = failure_reporter(context_.options.node.config.name);
@@ -103,9 +149,7 @@ class Membership {
   std::atomic<bool> misconfigured_ = false;
   std::jthread readiness_;
   std::optional<SeedFeed> seeds_;
-  CheckLoop checks_;
-  std::optional<HealthWatch> health_;
-  std::optional<PollerThread> check_thread_;
+  std::optional<CheckThread> check_;
 };
 
 Process::Exit supervise(RunOptions& options) {

@@ -8,10 +8,11 @@
 #include <memory>
 #include <string>
 
-#include "app/checks/health_watch.h"
+#include "app/checks/check.h"
 #include "app/node/presenter.h"
 #include "app/os/output.h"
 #include "app/run/run_options.h"
+#include "app/services/service_tag.h"
 
 namespace gossipod::app {
 

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "app/checks/check_definition.h"
+#include "app/checks/check.h"
 #include "app/node/node_options.h"
 #include "app/options/cli_fwd.h"
 #include "app/run/fleet_options.h"

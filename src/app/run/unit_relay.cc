@@ -12,7 +12,7 @@
 #include <cstdlib>
 #include <utility>
 
-#include "app/os/process_table.h"
+#include "app/os/process_status.h"
 #include "app/os/shell_command.h"
 #include "app/os/signals.h"
 #include "base/text.h"

@@ -9,10 +9,6 @@ if(NOT GOSSIPOD_SANITIZE)
     set_tests_properties(builds_${variant} PROPERTIES LABELS builds TIMEOUT 900 PROCESSORS 2
       SKIP_RETURN_CODE 77)
   endforeach()
-  add_test(NAME builds_command
-    COMMAND ${run_python} ${CMAKE_CURRENT_SOURCE_DIR}/command_builds_test.py
-      ${PROJECT_BINARY_DIR}/builds ${CMAKE_COMMAND} -DCMAKE_CXX_COMPILER=${CMAKE_CXX_COMPILER})
-  set_tests_properties(builds_command PROPERTIES LABELS builds TIMEOUT 1800 PROCESSORS 2)
   add_test(NAME builds_borrowed
     COMMAND ${run_python} ${CMAKE_CURRENT_SOURCE_DIR}/borrowed_test.py)
   set_tests_properties(builds_borrowed PROPERTIES LABELS builds TIMEOUT 300)

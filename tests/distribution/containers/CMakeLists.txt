@@ -1,5 +1,5 @@
 # The files in packaging/container, run in namespaces.
-if(NOT GOSSIPOD_WITH_OUTLETS OR NOT GOSSIPOD_WITH_CARES)
+if(NOT GOSSIPOD_COMMAND OR NOT GOSSIPOD_WITH_CARES)
   return()
 endif()
 set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has PyYAML

@@ -89,8 +89,12 @@ class Configure(unittest.TestCase):
 
     def test_no_beast(self):
         absent = ("-DGOSSIPOD_COMMAND=ON", *NO_HEADERS, "-DGOSSIPOD_ASIO_INCLUDE=/usr/include")
-        self.assert_refused(["libboost-dev", "-DGOSSIPOD_OUTLETS=OFF"], *absent)
-        self.assert_configures(*absent, "-DGOSSIPOD_OUTLETS=OFF")
+        self.assert_refused(["libboost-dev", "-DGOSSIPOD_COMMAND=OFF"], *absent)
+        self.assert_configures(*absent, "-DGOSSIPOD_COMMAND=OFF")
+
+    def test_the_command_needs_asio(self):
+        self.assert_refused(["the command needs Asio", "-DGOSSIPOD_COMMAND=OFF"],
+                            "-DGOSSIPOD_COMMAND=ON", "-DGOSSIPOD_ASIO=OFF")
 
     def test_other_systems_need_no_liburing(self):
         _, output = self.configure("-DCMAKE_SYSTEM_NAME=FreeBSD", env=self.without_modules())

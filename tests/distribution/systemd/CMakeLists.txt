@@ -1,5 +1,5 @@
 # The package that the test packages_deb builds, under real systemd.
-if(NOT GOSSIPOD_COMMAND OR NOT GOSSIPOD_WITH_ASIO OR GOSSIPOD_SANITIZE)
+if(NOT GOSSIPOD_COMMAND OR GOSSIPOD_SANITIZE)
   return()
 endif()
 

@@ -13,7 +13,6 @@ from config_cases import (
 from files_cases import BadInput, Files
 from life_cases import Life
 from output_cases import Output
-from readiness import has_http
 from script_cases import Scripts
 from script_order_cases import ScriptOrder
 from script_restart_cases import ScriptRestart
@@ -24,8 +23,7 @@ from setting_form_cases import SettingForms
 from support.runner import run
 
 if __name__ == "__main__":
-    discovery = [DiscoveryAddresses] if has_http() else []
     sys.exit(run([ScriptOrder, ScriptStreams, Scripts, Life, Output, Files, BadInput, FrontEnds,
                   Environment, Validate, KeysInMemory, ConsulKeys, AllProblems, Secrets,
-                  ConfigFolder, Addresses, ScriptRestart, SettingForms, *discovery],
+                  ConfigFolder, Addresses, ScriptRestart, SettingForms, DiscoveryAddresses],
                  10, *sys.argv[1:]))

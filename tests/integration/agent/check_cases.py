@@ -91,74 +91,10 @@ class HangingChecks(ServiceCase):
     def test_a_silent_child_of_another_user(self):
         self.survives_as_another_user(f"{AS_NOBODY} cat > /dev/null 2>&1; true")
 
-    def test_a_silent_child_in_another_process_group(self):
-        self.survives_as_another_user(f"{AS_NOBODY} timeout 1h cat > /dev/null 2>&1; true")
-
-    def test_children_in_another_session_are_bounded(self):
-        heal = "if test -e heal; then (sleep 1; touch healed) > /dev/null 2>&1 & exit 1; fi"
-        a = self.start("a", web(command=f"{heal}; setsid {CHILD} > /dev/null & wait"))
-        wait_until(lambda: len(a.read("pids").split()) > 68, a.output)
-        a.write("heal", "")
-        wait_until((a.folder / "healed").exists, "a background process of a run that has failed")
-        wait_until(lambda: running_children(a) == 64, "the end of the others")
-        (a.folder / "heal").unlink()
-        wait_for_output(a, "too many runs")
-
-    def test_an_orphan_in_another_session(self):
-        self.assert_orphans_are_bounded("setsid --fork {} > /dev/null; sleep 60")
-
-    def test_orphans_of_a_command_that_fails_at_once(self):
-        for script in ("timeout 1h {} &", "(sleep 0.1; env -i setsid --fork {}) &"):
-            self.assert_orphans_are_bounded(f"exec > /dev/null 2>&1; {script} exit 1")
-
-    def test_orphans_of_a_check_that_sometimes_passes(self):
-        self.assert_orphans_are_bounded(
-            "case $(wc -l < runs) in 30|60) exit;; esac; {} > /dev/null 2>&1 & exit 1")
-
-    def assert_orphans_are_bounded(self, script):
-        a = self.start("a", web(command="test -e ok && exit; test -e pause && exit 1; "
-                                        f"echo >> runs; {script.format(CHILD)}"))
-        wait_until(lambda: len(a.read("runs")) > 72, a.output)
-        a.wait_for_line("too many runs")
-        a.write("pause", "")
-        wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
-        a.write("ok", "")
-        wait_for_tag(a, "a", "web:0:p")
-        self.assertEqual(a.output().count("too many runs"), 1)
-
-    def test_a_flapping_check_warns_once_each_time_it_reaches_the_limit(self):
-        a = self.start("a", web(command="test -e pause && exit 2; echo >> runs; rmdir flip && exit;"
-                                        f"mkdir flip; {CHILD} > /dev/null 2>&1 & exit 1"))
-        a.wait_for_line("': too many runs")
-        runs = len(a.read("runs"))
-        wait_until(lambda: len(a.read("runs")) > runs + 10, a.output)
-        a.write("pause", "")
-        wait_for_output(a, "status 2")
-        self.assertEqual(a.output().count("': too many runs"), 1)
-        wait_until(lambda: running_children(a) == 64, "the limit")
-        for pid in filter(is_running, a.read("pids").split()):
-            with contextlib.suppress(ProcessLookupError):
-                os.kill(int(pid), signal.SIGKILL)
-        wait_until(lambda: "too many runs" not in outputs(a)[0], "the end of the warning")
-        (a.folder / "pause").unlink()
-        wait_until(lambda: a.output().count("': too many runs") == 2, "a second warning")
-
-    def test_a_check_at_the_limit_can_restart_its_service(self):
-        # Each run leaks a probe. Run 80 starts the service, which is ready 20 runs later.
-        script = (f"echo >> runs; n=$(wc -l < runs); test $n -gt 100 && exit; {CHILD} & "
-                  "test $n = 80 && echo $! > service; false")
-        a = self.start("a", web(command=f"exec > /dev/null 2>&1; {script}", timeout="1m"))
-        wait_for_tag(a, "a", "web:0:p")
-        wait_until(lambda: running_children(a) == 64, "the limit")
-        self.assertTrue(is_running(int(a.read("service"))))
-
-    def test_orphans_of_a_seed_command_are_bounded(self):
-        command = f"echo >> runs; setsid --fork {CHILD} > /dev/null 2>&1; false"
-        a = self.start("a", [], f"-retry-join=exec:{command}", "-retry-interval=1s")
-        for count in range(67):
-            wait_until(lambda count=count: len(a.read("runs")) > count, a.output)
-        a.wait_for_line("too many runs")
-        wait_until(lambda: running_children(a) == 64, lambda: running_children(a))
+    def test_a_run_that_exits_in_time_keeps_its_background_processes(self):
+        a = self.start("a", web(command=f"mkdir once || sleep 60; {CHILD} & exit 1"))
+        wait_for_output(a, "timed out")
+        self.assertEqual(running_children(a), 1)
 
     def test_a_seed_command_keeps_few_pipes_open(self):
         command = f"{CHILD} > /dev/null & echo 127.0.0.1:{steady_port()}"
@@ -172,17 +108,11 @@ class HangingChecks(ServiceCase):
         self.assertEqual(len(ours & theirs), 4)
 
     def test_a_stop_kills_the_orphans_of_a_running_check(self):
-        command = "(timeout 100 sh -c 'echo $$ >> pids; exec sleep 100' &); sleep 100"
+        command = "(sh -c 'echo $$ >> pids; exec sleep 100' &); sleep 100"
         a = self.start("a", web(command=command, timeout="1m"))
         wait_until(lambda: running_children(a) == 1, a.output)
         self.assertEqual(a.stop(), 0)
         wait_until(lambda: running_children(a) == 0, "its end")
-
-    def test_a_pipeline_under_job_control_is_killed(self):
-        script = "set -m; true | sh -c 'echo $$ >> pids; exec sleep 100'"
-        a = self.start("a", web(args=["bash", "-c", script]))
-        first = wait_until(lambda: a.read("pids").split(), a.output)[0]
-        wait_until(lambda: not is_running(first), "its end")
 
     def test_run_kills_its_check_when_it_ends(self):
         folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
@@ -193,13 +123,6 @@ class HangingChecks(ServiceCase):
                            cwd=folder, check=True, timeout=PATIENCE)
         pids = [int(each.read_text()) for each in folder.iterdir()]
         wait_until(lambda: not any(map(is_running, pids)), "their end")
-
-    def test_an_orphan_in_another_group_is_killed(self):
-        # The lock is free only once the previous child has ended.
-        child = "flock -n lock sh -c 'echo >> runs; exec tail --pid=$0 -f /dev/null' $PPID"
-        command = f"(timeout 1h {child} > /dev/null & sleep 1.5); sleep 60"
-        a = self.start("a", web(command=command, timeout="2s"))
-        wait_until(lambda: len(a.read("runs")) > 2, a.output)
 
     def test_a_daemon_survives_the_timeout(self):
         daemon = "timeout 1m sh -c 'until test -e go; do sleep 0.1; done; touch ok'"
@@ -319,19 +242,11 @@ class DeadMounts(ServiceCase):
         return a
 
     def test_checks_do_not_pile_up(self):
-        checks = [{"command": f"{wrapper} stat mnt > /dev/null 2>&1; test -e revive",
-                   "interval": "20ms", "timeout": "1s"}
-                  for wrapper in ("", "timeout 1h", "timeout 0.2", "timeout -s KILL 0.2")]
-        a = self.start_beside_mount(spread(checks))
+        a = self.start_beside_mount(
+            web(command="stat mnt > /dev/null 2>&1; test -e revive", timeout="1s"))
         wait_for_output(a, "could not be killed")
         a.write("revive", "")
-        wait_for_tag(a, "a", "s0:0:p")
-
-    def test_a_check_that_gives_up_on_its_child(self):
-        a = self.start_beside_mount(spread([
-            {"command": f"{wrapper} stat mnt > /dev/null 2>&1 & sleep 0.2; false",
-             "interval": "20ms", "timeout": "1s"} for wrapper in ("", "timeout 1h")]))
-        wait_for_output(a, "could not be killed")
+        wait_for_tag(a, "a", "web:0:p")
 
     def test_a_check_whose_second_thread_hangs(self):
         script = "import os, threading; threading.Thread(target=os.stat, args=['mnt']).start()"
@@ -340,8 +255,7 @@ class DeadMounts(ServiceCase):
         wait_for_output(a, "could not be killed")
 
     def test_seed_commands_do_not_pile_up(self):
-        a = self.start_beside_mount([], "-retry-join=exec:timeout -s KILL 0.2 stat mnt; false",
-                                    "-retry-interval=1s")
+        a = self.start_beside_mount([], "-retry-join=exec:stat mnt; false", "-retry-interval=1s")
         a.wait_for_line("could not be killed")
 
 

@@ -4,7 +4,6 @@ import re
 import unittest
 from signal import SIGHUP
 
-from readiness import has_http
 from setting_cases import KEY, effective, execute
 from support.agents import Agent, free_address
 from support.steady_ports import steady_port
@@ -113,12 +112,12 @@ class ConfigFolder(unittest.TestCase):
 
     def test_the_agents_own_files_are_not_configuration(self):
         config = {"maintenance_file": "maintenance.json", "tags_file": "./a.json",
-                  "service": {"name": "web"}, "sd_file": "sd.json" if has_http() else ""}
+                  "service": {"name": "web"}, "sd_file": "sd.json"}
         with Agent("a", "-config-dir=.", "-keyring-file=ring.json", files={"web.json": config},
                    env={"GOSSIPOD_KEY": KEY, "GOSSIPOD_SNAPSHOT_PATH": "snap.json"}) as a:
             a.ask("maint", "-enable")
             a.ask("tags", "-set", "sd_file=web.json")
-            wait_until(lambda: a.read("sd.json") or not has_http(), "the targets")
+            wait_until(lambda: a.read("sd.json"), "the targets")
             a.write("more.json", {"service": {"name": "db"}})
             a.signal(SIGHUP)
             wait_until(lambda: "db:" in a.members()["a"]["tags"]["gossipod_svc"], a.output)

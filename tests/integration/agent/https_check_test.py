@@ -2,7 +2,6 @@
 
 import contextlib
 import os
-import shutil
 import socket
 import socketserver
 import ssl
@@ -14,6 +13,7 @@ from pathlib import Path
 
 from check_cases import outputs, spread, wait_for_output
 from config_cases import checked, errors
+from legacy_tls import respond_without_secure_renegotiation
 from service_agent import ServiceCase, wait_for_tag
 from setting_cases import effective, execute
 from support.agents import OURS, free_address
@@ -112,6 +112,11 @@ class Handshakes(HttpsCase):
         servers[1].tls.minimum_version = ssl.TLSVersion.TLSv1_3
         self.expect(*((server.url(), OK) for server in servers))
 
+    def test_tls_1_2_without_secure_renegotiation_passes_only_without_verification(self):
+        url = self.url(None, respond_without_secure_renegotiation(self.valid, STATUS + b"\r\n"))
+        self.expect(({"http": url, "tls_skip_verify": True}, OK),
+                    (url, FAILED + "unsafe legacy renegotiation disabled"))
+
     def test_the_host_is_verified_and_only_a_name_is_sent(self):
         by_name, by_ip = self.server(self.valid), self.server(self.valid)
         other = self.server(self.ca.issue("localhost", ["DNS:other.test", "DNS:127.0.0.1"]))
@@ -175,6 +180,16 @@ class Responses(HttpsCase):
                       for rest, line in ((b"\r\nok", OK), (b"Content-Length: 3\r\n\r\nok", cut))
                       for then in (close_notify, ssl.SSLSocket.close)))
 
+    def test_the_client_sends_close_notify(self):
+        closed = threading.Event()
+
+        def await_close_notify(link):
+            link.suppress_ragged_eofs = False
+            await_close(link)
+            closed.set()
+        self.expect((self.url(self.valid, respond(then=await_close_notify)), OK))
+        self.assertTrue(closed.wait(PATIENCE))
+
     def test_a_redirect_is_not_followed(self):
         target = self.server(self.valid)
         moved = f"HTTP/1.1 302 Found\r\nLocation: {target.url()}\r\n\r\n".encode()
@@ -202,41 +217,31 @@ class TrustStore(HttpsCase):
         self.trust = {"SSL_CERT_FILE": "", "SSL_CERT_DIR": ""}
         self.expect((self.url(self.valid), UNKNOWN_CA))
 
-    def test_directories_with_any_file_names(self):
+    def test_directories_with_hashed_file_names(self):
         intermediate = Authority(self.folder, "Intermediate CA", parent=self.ca)
-        damaged = "-----BEGIN CERTIFICATE-----\n!\n-----END CERTIFICATE-----\n"
-        (self.folder / "bundle").write_text(damaged + intermediate.cert.read_text())
+        (self.folder / "trusted.pem").write_text(intermediate.cert.read_text())
+        subprocess.run(["openssl", "rehash", self.folder], check=True)
         self.trust = {"SSL_CERT_FILE": "missing", "SSL_CERT_DIR": f"missing:{self.folder}"}
         self.expect((self.url(intermediate.issue("web", LOOPBACK)), OK),
                     (self.url(self.valid), UNKNOWN_CA))
 
-    def blocking_store(self):
-        os.mkfifo(self.folder / "store")
-        self.trust["SSL_CERT_FILE"] = str(self.folder / "store")
-        return self.folder / "store"
-
-    def test_it_is_read_once_and_blocks_no_other_check(self):
-        store = self.blocking_store()
-        a = self.agent({"http": self.url(self.valid)}, {"command": "test -e up"})
-        wait_until(lambda: "trust store timed out" in outputs(a)[0], a.output)
-        a.write("up", "")
-        wait_until(lambda: "status 0" in outputs(a)[1], a.output)
+    def test_the_file_is_read_once(self):
+        store = self.folder / "store"
         store.write_bytes(self.ca.cert.read_bytes())
-        wait_for_tag(a, "a", "s0:0:p")
+        self.trust["SSL_CERT_FILE"] = str(store)
+        a = self.agent({"http": self.url(self.valid)})
+        wait_for_output(a, OK)
+        store.unlink()
         a.reload(self.services({"http": self.url(self.valid)}))
         wait_for_output(a, OK)
 
     def test_it_is_not_read_without_an_https_check(self):
-        store = self.blocking_store()
+        store = self.folder / "store"
+        os.mkfifo(store)
+        self.trust["SSL_CERT_FILE"] = str(store)
         wait_for_output(self.agent({"http": self.url(None).replace("https", "http")}), OK)
         with self.assertRaises(OSError):  # a FIFO without a reader
             os.open(store, os.O_WRONLY | os.O_NONBLOCK)
-
-    def test_it_does_not_prevent_a_stop(self):
-        store = self.blocking_store()
-        a = self.agent({"http": self.url(self.valid)})
-        with store.open("wb"):
-            self.assertEqual(a.stop(), 0)
 
 
 class Definitions(HttpsCase):
@@ -291,15 +296,6 @@ class Run(HttpsCase):
             done = execute("run", "--bind=127.0.0.1:0", *flags, "--", "true")
             self.assertEqual(done.returncode, 2)
             self.assertIn("needs --check-http with an https:// URL", done.stderr)
-
-    def test_an_exit_while_the_trust_store_loads(self):
-        for at in range(200):
-            shutil.copy(self.ca.cert, self.folder / f"{at}.pem")
-        check = "--check-http=" + self.url(self.valid)
-        for delay in ("0", "0.02", "0.05"):
-            done = execute("run", f"--bind={free_address()}", check, "--", "sleep", delay,
-                           env={"SSL_CERT_DIR": str(self.folder)})
-            self.assertEqual(done.returncode, 0, done)
 
 
 if __name__ == "__main__":

@@ -1,7 +1,4 @@
-"""seed_test.py [--http] [PART OF A NAME]: seed lists, file: and exec: seeds in the agent.
-
---http adds the cases that need the agent's HTTP interface.
-"""
+"""seed_test.py [PART OF A NAME]: seed lists, file: and exec: seeds in the agent."""
 
 import http.client
 import json
@@ -136,5 +133,4 @@ class HttpSeeds(RpcSeeds):
 
 
 if __name__ == "__main__":
-    cases = [ConfiguredSeeds, RpcSeeds, *([HttpSeeds] if "--http" in sys.argv else [])]
-    sys.exit(run(cases, 4, *(word for word in sys.argv[1:] if word != "--http")))
+    sys.exit(run([ConfiguredSeeds, RpcSeeds, HttpSeeds], 4, *sys.argv[1:]))

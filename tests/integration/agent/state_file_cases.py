@@ -8,7 +8,6 @@ import subprocess
 import unittest
 
 from files_cases import KEYS
-from readiness import has_http
 from support.agents import Agent
 from support.waiting import wait_until
 
@@ -61,8 +60,6 @@ class StateFiles(unittest.TestCase):
         self.check_changes_are_stored(self.agent("chmod 555 .", UNPRIVILEGED))
 
     def test_a_target_file_in_a_folder_that_is_not_writable(self):
-        if not has_http():
-            self.skipTest("built without service discovery")
         a = self.agent("touch targets.json; chmod 555 .", UNPRIVILEGED)
         a.flags += ["-sd-file=state/targets.json", "-sd-port=9100"]
         a.start()

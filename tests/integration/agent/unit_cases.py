@@ -4,7 +4,7 @@ import os
 import select
 import subprocess
 
-from readiness import Probed, has_http
+from readiness import Probed
 from service_agent import ServiceCase, advertised, wait_for_tag
 from support.agents import OURS, PATIENCE, Agent, free_address
 from support.waiting import wait_until
@@ -21,7 +21,7 @@ class Unit(ServiceCase):
         a = self.enterContext(Probed("a", "-retry-join", seed, "-retry-interval=1s",
                                      "-systemd-join-wait=100ms"))
         wait_until(lambda: a.notifications().endswith("READY=1\nSTATUS=Joining"), a.notifications)
-        self.assertEqual(a.readiness(), {True, not has_http()})
+        self.assertEqual(a.readiness(), {True, False})
         self.enterContext(Agent("b", address=seed))
         wait_until(lambda: a.notifications().endswith("STATUS=Running"), a.notifications)
 
@@ -52,10 +52,7 @@ class Unit(ServiceCase):
     def test_a_reload_refuses_files_that_were_damaged_since_the_start(self):
         files = {"keyring_file": ["A" * 43 + "="], "http_token_file": "t" * 32, "tags_file": "{}",
                  "maintenance_file": ""}
-        http = ["-http-addr=unix:http"]
-        if not has_http():
-            del files["http_token_file"], http[0]
-        a = self.start("a", [], *http, state=None, files=files,
+        a = self.start("a", [], "-http-addr=unix:http", state=None, files=files,
                        prefix=["sh", "-c", 'chmod 600 *_file; exec "$@"', "sh"],
                        settings={name: name for name in files})
         for name, content in files.items():

@@ -17,17 +17,12 @@ gossipod_python_test(interop_run interop run_test.py
   ${command} --peer ${peer} --serf "${GOSSIPOD_SERF}")
 # A real DNS server that learns of the members late.
 gossipod_python_test(interop_names interop names_test.py ${command})
-if(GOSSIPOD_WITH_OUTLETS)
-  gossipod_python_test(integration_run_fleet integration run_fleet_test.py ${command})
-  gossipod_python_test(interop_reference_examples interop reference_examples_test.py ${command})
-  gossipod_agent_test(interop_hosts interop hosts_test.py)
-  if(NOT GOSSIPOD_SANITIZE)
-    set_property(TEST interop_hosts APPEND PROPERTY ENVIRONMENT
-      GOSSIPOD_PYTHON=${GOSSIPOD_SYSTEM_PYTHON}
-      GOSSIPOD_PYTHON_PACKAGE=${PROJECT_BINARY_DIR}/python)
-    add_dependencies(tests_interop gossipod_python)
-  endif()
-endif()
-if(NOT GOSSIPOD_WITH_ASIO)  # the manual describes the agent, which such a build lacks
-  set_tests_properties(integration_command_files PROPERTIES DISABLED ON)
+gossipod_python_test(integration_run_fleet integration run_fleet_test.py ${command})
+gossipod_python_test(interop_reference_examples interop reference_examples_test.py ${command})
+gossipod_agent_test(interop_hosts interop hosts_test.py)
+if(NOT GOSSIPOD_SANITIZE)
+  set_property(TEST interop_hosts APPEND PROPERTY ENVIRONMENT
+    GOSSIPOD_PYTHON=${GOSSIPOD_SYSTEM_PYTHON}
+    GOSSIPOD_PYTHON_PACKAGE=${PROJECT_BINARY_DIR}/python)
+  add_dependencies(tests_interop gossipod_python)
 endif()

@@ -1,5 +1,5 @@
 # Tests of the DNS server as a process, and with third-party clients.
-if(NOT GOSSIPOD_WITH_OUTLETS)
+if(NOT GOSSIPOD_COMMAND)
   return()
 endif()
 

@@ -1,5 +1,5 @@
 # Black-box tests of the agent's HTTP interface.
-if(NOT GOSSIPOD_WITH_OUTLETS)
+if(NOT GOSSIPOD_COMMAND)
   return()
 endif()
 

@@ -1,10 +1,8 @@
 # The agent's RPC and its client commands. tests/interop/latest.sh runs the client libraries.
-if(NOT GOSSIPOD_COMMAND OR NOT GOSSIPOD_WITH_ASIO)
+if(NOT GOSSIPOD_COMMAND)
   return()
 endif()
 
 gossipod_agent_test(integration_rpc integration own_agent_test.py)
 gossipod_agent_test(interop_serf_command interop serf_command_test.py)
-if(GOSSIPOD_WITH_OUTLETS)
-  gossipod_agent_test(interop_local_users interop users_test.py)
-endif()
+gossipod_agent_test(interop_local_users interop users_test.py)

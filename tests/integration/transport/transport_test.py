@@ -1,6 +1,6 @@
 """The TCP and TLS transports, on real processes.
 
-  transport_test.py [--transport BACKEND]... [--c-member PROGRAM] [--http] [--only TEXT]
+  transport_test.py [--transport BACKEND]... [--c-member PROGRAM] [--only TEXT]
 """
 
 import argparse
@@ -18,13 +18,12 @@ def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("--transport", action="append", default=[])
     parser.add_argument("--c-member")
-    parser.add_argument("--http", action="store_true")
     parser.add_argument("--only")
     arguments = parser.parse_args()
     CProgram.program = arguments.c_member
     cases = [*on_backends([Trust, Rejection, Outsider, OverTcp, OverTls], arguments.transport),
-             Renewal, InvalidFiles, Admission, RevocationLists, Files, Settings]
-    cases += [CProgram] * bool(arguments.c_member) + [Diagnostics] * arguments.http
+             Renewal, InvalidFiles, Admission, RevocationLists, Files, Settings, Diagnostics]
+    cases += [CProgram] * bool(arguments.c_member)
     return runner.run(cases, 24, arguments.only)
 
 

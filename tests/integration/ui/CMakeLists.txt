@@ -1,5 +1,5 @@
 # The status page in a browser, and its demo.
-if(NOT GOSSIPOD_WITH_OUTLETS)
+if(NOT GOSSIPOD_COMMAND)
   return()
 endif()
 set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has Selenium

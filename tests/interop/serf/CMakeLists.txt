@@ -1,4 +1,4 @@
-if(GOSSIPOD_COMMAND AND GOSSIPOD_WITH_ASIO)
+if(GOSSIPOD_COMMAND)
   gossipod_agent_test(serf_peers interop peers_test.py)
   gossipod_agent_test(serf_fleet interop fleet_test.py)
   set_tests_properties(serf_fleet PROPERTIES TIMEOUT 600 COST 100)

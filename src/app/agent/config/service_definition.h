@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "app/checks/check_definition.h"
+#include "app/checks/check.h"
 #include "app/services/service_tag.h"
 
 namespace gossipod::app::agent {

@@ -12,7 +12,7 @@
 
 #include "app/agent/scripts/event_script.h"
 #include "app/net/on_io.h"
-#include "app/os/process_table.h"
+#include "app/os/process_status.h"
 #include "base/text.h"
 
 namespace gossipod::app::agent {
@@ -161,7 +161,7 @@ std::optional<Duration> ScriptRun::reap() {
 // The shell's children may survive it, and must not pile up.
 void ScriptRun::await_group(pid_t group, Duration pause) {
   after(short_timer_, pause, [this, group, pause] {
-    if (ProcessTable{}.state_of(group) != ProcessTable::GroupState::ended)
+    if (!group_has_ended(group))
       return await_group(group, std::min<Duration>(2 * pause, std::chrono::seconds{1}));
     finish();
     on_change_();

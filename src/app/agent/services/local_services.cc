@@ -1,7 +1,5 @@
 #include "app/agent/services/local_services.h"
 
-#include <fcntl.h>
-
 #include <algorithm>
 #include <asio/steady_timer.hpp>
 #include <chrono>
@@ -60,9 +58,7 @@ LocalServices::LocalServices(asio::io_context& io, Log& log, const Serf& node, D
       node_{node},
       tags_{tags},
       drains_{io, log, node, inbox, settings, tags, std::move(file), std::move(maintenance)},
-      checks_ready_{io, fcntl(checks_.poller().descriptor(), F_DUPFD_CLOEXEC, 0)} {
-  call_when_readable(checks_ready_, [this] { checks_.poller().run_ready(); });
-}
+      checks_{io} {}
 
 LocalServices::~LocalServices() = default;
 

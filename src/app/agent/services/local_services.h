@@ -6,7 +6,6 @@
 #include <gossipod/serf.h>
 
 #include <asio/io_context.hpp>
-#include <asio/posix/stream_descriptor.hpp>
 #include <deque>
 #include <memory>
 #include <string>
@@ -66,7 +65,6 @@ class LocalServices {
   TagKeeper& tags_;
   DrainKeeper drains_;
   CheckLoop checks_;
-  asio::posix::stream_descriptor checks_ready_;
   std::vector<ServiceDefinition> definitions_;
   std::vector<std::shared_ptr<Instance>> instances_;  // one for each definition
   std::deque<Request> requests_;                      // they take effect in order

@@ -8,7 +8,6 @@ foreach(folder bash-completion fish man)
   install(DIRECTORY DESTINATION share/${folder})
 endforeach()
 
-set(GOSSIPOD_WITH_OUTLETS ON)
 include(cmake/systemd.cmake OPTIONAL RESULT_VARIABLE found)
 if(NOT found)  # an earlier release
   install(FILES packaging/systemd/gossipod-agent.service DESTINATION lib/systemd/system)

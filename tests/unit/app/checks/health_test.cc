@@ -1,6 +1,4 @@
 // How check results change the health of a service, and how it appears in the metadata.
-#include "app/checks/health.h"
-
 #include <gossipod/limits.h>
 
 #include <gtest/gtest.h>
@@ -11,6 +9,7 @@
 #include <vector>
 
 #include "app/checks/flap_damper.h"
+#include "app/checks/health_watch.h"
 #include "app/run/health_metadata.h"
 
 namespace gossipod::app {

@@ -7,7 +7,7 @@
 
 #include <array>
 #include <chrono>
-#include <future>
+#include <memory>
 #include <string>
 #include <string_view>
 #include <thread>
@@ -19,10 +19,11 @@ namespace {
 
 // "127.0.0.1:8080 as localhost:8080 /health", or the error.
 std::string read(std::string_view url) {
-  const auto target = parse_http_url(url);
+  const auto target =
+      parse_check_target({.kind = CheckDefinition::Kind::http, .target = std::string{url}});
   if (!target) return "refused: " + target.error().detail;
-  return target->address.host + ":" + std::to_string(target->address.port) + " as " + target->host +
-         " " + target->path;
+  return target->host + ":" + std::to_string(target->port) + " as " + target->authority + " " +
+         target->path;
 }
 
 TEST(HttpCheck, AcceptsHttpUrls) {
@@ -77,13 +78,14 @@ std::string check_server(std::string_view response, const std::string& ip = "127
     recv(client.get(), request.data(), request.size(), 0);
     send(client.get(), response.data(), response.size(), MSG_NOSIGNAL);
   }};
-  CheckLoop loop;
-  std::promise<CheckResult> done;
-  const auto run = start_http_check(
-      loop, {.target = "http://" + host + ":" + port, .timeout = std::chrono::seconds{30}},
-      [&](const CheckResult& result) { done.set_value(result); });
-  const PollerThread thread{loop.poller()};
-  const CheckResult result = done.get_future().get();
+  asio::io_context io;
+  CheckLoop loop{io};
+  const CheckDefinition check{.kind = CheckDefinition::Kind::http,
+                              .target = "http://" + host + ":" + port,
+                              .timeout = std::chrono::seconds{30}};
+  CheckResult result;
+  std::make_shared<HttpCheck>(loop, check)->start([&](const CheckResult& got) { result = got; });
+  io.run();
   return result.passed ? "ok" : result.output;
 }
 
@@ -123,6 +125,49 @@ TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
   }
   EXPECT_EQ(check_server(ok + large + "x"), "ok");
   EXPECT_EQ(check_server(ok + chunked + "2;a=b\r\nok\r\n0\r\nExpires: 0\r\n\r\n"), "ok");
+}
+
+TEST(HttpResponse, MayArriveInPiecesOfAnySize) {
+  const std::string_view text =
+      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+      "2\r\nok\r\n0\r\nA: b\r\n\r\n";
+  for (std::size_t piece = 1; piece <= text.size(); ++piece) {
+    HttpResponse response{false};
+    for (std::size_t at = 0; at < text.size(); at += piece) response.add(text.substr(at, piece));
+    EXPECT_TRUE(response.is_complete()) << piece << response.error();
+    EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\nok") << piece;
+  }
+}
+
+TEST(HttpResponse, AnEmptyChunkedBodyMayArriveByteByByte) {
+  HttpResponse response{false};
+  response.add("HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n");
+  for (const char* byte : {"0", "\r", "\n", "\r", "\n"}) response.add(byte);
+  EXPECT_TRUE(response.is_complete());
+}
+
+TEST(HttpResponse, AResponseToHeadHasNoBody) {
+  HttpResponse response{true};
+  response.add("HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\n");
+  EXPECT_TRUE(response.is_complete());
+}
+
+TEST(HttpResponse, TheHeaderAndTheTrailerAreLimited) {
+  for (const char* start : {"", "Transfer-Encoding: chunked\r\n\r\n0\r\n"}) {
+    for (const std::size_t size : {60000U, 70000U}) {
+      HttpResponse response{false};
+      response.add(std::string{"HTTP/1.1 200 OK\r\n"} + start + "A: " + std::string(size, 'x') +
+                   "\r\n\r\n");
+      EXPECT_EQ(response.error().empty(), size == 60000U) << start << response.error();
+    }
+  }
+}
+
+TEST(HttpResponse, AHugeContentLengthReservesNoMemory) {
+  HttpResponse response{false};
+  response.add("HTTP/1.1 200 OK\r\nContent-Length: 999999999999999\r\n\r\nok");
+  EXPECT_EQ(response.error(), "");
+  EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\nok");
 }
 
 TEST(HttpCheck, ErrorsRepeatNoCredentials) {

@@ -6,10 +6,11 @@
 #include <chrono>
 #include <csignal>
 #include <future>
+#include <memory>
 #include <string>
 #include <thread>
 
-#include "app/os/finished_runs.h"
+#include "app/os/leftovers.h"
 #include "app/os/output.h"
 #include "app/os/process.h"
 #include "app/os/shell_command.h"
@@ -46,19 +47,19 @@ TEST(Process, StartingAChildKeepsThePendingSignalOfAnother) {
   }).get();
 }
 
-TEST(FinishedRuns, ZombiesDoNotCountAsSurvivors) {
-  const FinishedRuns::Command command{"/bin/sh", "-c", "sleep 100 & echo $!; wait"};
+TEST(Leftovers, ZombiesDoNotCountAsSurvivors) {
+  const Leftovers::Command command{"/bin/sh", "-c", "sleep 100 & echo $!; wait"};
   prctl(PR_SET_CHILD_SUBREAPER, 1);  // like an init that does not reap
-  ProcessTree run;
-  ASSERT_EQ(run.start(command, {}), 0);
+  auto run = std::make_unique<Process>();
+  ASSERT_EQ(run->start(command, {}), 0);
   std::string child;
-  while (child.empty() && read_available(run.root().output().get(), child))
-    std::this_thread::yield();
-  const auto pids = {run.root().pid(), std::stoi(child)};
-  FinishedRuns runs;
-  runs.add(command, std::move(run), ProcessTree::Outcome::aborted);
+  while (child.empty() && read_available(run->output().get(), child)) std::this_thread::yield();
+  const pid_t shell = run->pid();
+  Leftovers runs;
+  runs.add(command, std::move(run), false);
+  while (kill(shell, 0) == 0) std::this_thread::yield();  // until it is reaped
   siginfo_t info{};
-  for (const pid_t pid : pids) waitid(P_PID, static_cast<id_t>(pid), &info, WEXITED | WNOWAIT);
+  waitid(P_PID, static_cast<id_t>(std::stoi(child)), &info, WEXITED | WNOWAIT);
   EXPECT_TRUE(runs.survivors(command).empty());
   EXPECT_GT(waitpid(std::stoi(child), nullptr, 0), 0);
   prctl(PR_SET_CHILD_SUBREAPER, 0);
