@@ -41,6 +41,8 @@ endif()
 set_target_properties(gossipod_app PROPERTIES
   UNITY_BUILD ${GOSSIPOD_QUICK_BUILD} UNITY_BUILD_MODE GROUP)
 target_include_directories(gossipod_app SYSTEM PRIVATE ${GOSSIPOD_BEAST_INCLUDE})
+# An assertion in Beast 1.81 fails on valid input: an empty chunked body that arrives in pieces.
+target_compile_definitions(gossipod_app PRIVATE BOOST_DISABLE_ASSERTS)
 target_compile_options(gossipod_app PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-subobject-linkage>)
 foreach(archive IN LISTS archives)
   target_link_libraries(${archive} PRIVATE gossipod_options PUBLIC

@@ -32,6 +32,12 @@ TEST(HttpRequests, AreTheSameHoweverTheyArrive) {
   }
 }
 
+TEST(HttpRequests, AnEmptyChunkedBodyMayArriveByteByByte) {
+  RequestParser parser;
+  EXPECT_EQ(in_pieces(parser, "POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n", 1),
+            Parsed::done);
+}
+
 TEST(HttpRequests, AreRejectedIfOversizedOrOfAmbiguousLength) {
   const std::string post = "POST / HTTP/1.1\r\n", endless(20'000, 'a');
   const std::string chunked = post + "Transfer-Encoding: chunked\r\n\r\n";
