@@ -43,6 +43,7 @@ test  python3>=3.15       python3      python         tools and tests
 test  python3-venv        ensurepip    -              cffi and other packages from PyPI
 test  ca-certificates     -            -              PyPI and Go modules use TLS
 test  openssl             openssl      openssl        certificates for tests
+test  libgnutls30t64|libgnutls30 - -          a TLS server without secure renegotiation
 test  ccache              -            -              compiler cache; optional without apt
 docs  doxygen             doxygen      -              make reference
 check clang-format-22     -            -              make format

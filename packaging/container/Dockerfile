@@ -23,6 +23,8 @@ RUN install -d -o 10001 -g 10001 /var/lib/gossipod
 # A number, so that Kubernetes can verify runAsNonRoot.
 USER 10001:10001
 WORKDIR /var/lib/gossipod
+# For HTTPS checks: mount the trusted certificates there.
+ENV SSL_CERT_FILE=/etc/ssl/certs/ca-certificates.crt
 EXPOSE 7946/tcp 7946/udp
 ENTRYPOINT ["gossipod"]
 CMD ["agent"]

@@ -60,7 +60,7 @@ class Container:
 
     def _as_user(self, argv):
         spec = self.spec
-        env = {"PATH": PATH, "HOME": "/", "HOSTNAME": self.name, **spec.env}
+        env = {"PATH": PATH, "HOME": "/", "HOSTNAME": self.name, **self._image.env, **spec.env}
         return ["setpriv", f"--reuid={spec.user}", f"--regid={spec.groups[0]}",
                 f"--groups={','.join(map(str, spec.groups))}",
                 *["--bounding-set=-all"] * spec.drop_capabilities,

@@ -23,7 +23,9 @@ class Image:
         text = (FILES / "Dockerfile").read_text().replace("\\\n", "").rpartition("\nFROM ")[2]
         steps = [line.split(" ", 1) for line in text.splitlines()[1:]
                  if line and not line.startswith("#")]
-        last = known(dict(steps), "COPY", "RUN", "USER", "WORKDIR", "EXPOSE", "ENTRYPOINT", "CMD")
+        last = known(dict(steps), "COPY", "RUN", "USER", "WORKDIR", "ENV", "EXPOSE", "ENTRYPOINT",
+                     "CMD")
+        self.env = dict([last["ENV"].split("=", 1)])
         self.user, self.group = map(int, last["USER"].split(":"))
         self.directory = last["WORKDIR"]
         self.entrypoint, self.command = json.loads(last["ENTRYPOINT"]), json.loads(last["CMD"])

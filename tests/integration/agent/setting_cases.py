@@ -257,7 +257,7 @@ class Validate(unittest.TestCase):
         for flag in ("-validate", "--validate", "-validate=true", "--validate=1"):
             done = execute("agent", flag, "-watch-connections=9")
             self.assertEqual((done.returncode, done.stdout), (1, ""), flag)
-            self.assertIn("watch_connections", done.stderr)
+            self.assertIn("-watch-connections", done.stderr)
 
     def test_it_shows_that_there_is_a_key(self):
         self.assertEqual(effective(env={"GOSSIPOD_KEY": KEY})["encrypt_key"], "<hidden>")
