@@ -49,7 +49,7 @@ class Client {
   // Requires that no stream is open. Errc::remote is the agent's error; `response` may have
   // details. Errc::unsupported means that the agent does not know the command.
   template <class Request>
-  Result<void> call(const Request& request, typename Request::Response& response) {
+  Result<void> call(const Request& request, Request::Response& response) {
     if (const auto seq = send(request); !seq) return seq.error();
     const auto header = receive<rpc::ResponseHeader>();
     if (!header) return header.error();

@@ -30,6 +30,7 @@ std::string key_table(const rpc::KeyResponse& response) {
 
 void report_messages(const char* label, const rpc::KeyResponse& response) {
   std::vector<Row> rows;
+  rows.reserve(response.messages.size());
   for (const auto& [node, message] : response.messages) rows.push_back({label, node, message});
   if (!rows.empty()) fail(columns(std::move(rows)));
 }

@@ -31,7 +31,7 @@ std::string members_text(const std::vector<rpc::MemberRecord>& members, bool det
 
 // Agents add anchors without a group, so that "db|web" would also match "db-backup".
 std::string grouped(const std::string& expression) {
-  return expression.find('|') == std::string::npos ? expression : "(?:" + expression + ")";
+  return !expression.contains('|') ? expression : "(?:" + expression + ")";
 }
 
 void warn_of_unknown_status(const std::string& expression) {

@@ -61,7 +61,7 @@ std::string check_state_key(const Invocation& invocation, const std::string& key
   if (invocation.arguments_are_literal()) return {};
   if (key.starts_with('-'))
     return "Options must precede the keys; put -- before keys that start with a dash";
-  if (invocation.action() == "set" && key.find('=') != std::string::npos)
+  if (invocation.action() == "set" && key.contains('='))
     return "Write KEY VALUE, not KEY=VALUE; put -- before keys that contain =";
   return {};
 }

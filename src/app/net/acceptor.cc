@@ -4,6 +4,7 @@
 #include <netinet/tcp.h>
 
 #include <cerrno>
+#include <tuple>
 #include <utility>
 
 namespace gossipod::app {
@@ -37,11 +38,11 @@ void Acceptor::accept() {
     }
     ClientSocket client{watch_.get_executor()};
     std::error_code error;
-    client.assign({own.storage.ss_family, 0}, descriptor, error);
+    std::ignore = client.assign({own.storage.ss_family, 0}, descriptor, error);
     if (error) {
       ::close(descriptor);
     } else {
-      client.non_blocking(true, error);
+      std::ignore = client.non_blocking(true, error);
     }
     if (error) {
       on_error_(own.failure("accept", "assign", error.value()));

@@ -45,7 +45,7 @@ std::string with_plain_host(std::string address) {
   const std::size_t close = address.find(']');
   if (!address.starts_with('[') || close == std::string::npos || close == 1) return address;
   const std::string host = address.substr(1, close - 1);
-  if (host.find(':') == std::string::npos) return address.replace(0, close + 1, host);
+  if (!host.contains(':')) return address.replace(0, close + 1, host);
   const auto ip = Endpoint::from_ip(host.substr(0, host.find('%')), 0);
   if (ip && !ip->is_link_local()) address.replace(1, host.size(), host.substr(0, host.find('%')));
   return address;

@@ -11,7 +11,7 @@
 
 namespace gossipod::app {
 
-enum class DnsType : std::uint16_t {
+enum class DnsType : std::uint16_t {  // NOLINT(performance-enum-size): as on the wire
   a = 1,
   ns = 2,
   soa = 6,

@@ -30,7 +30,7 @@ Result<std::vector<SocketAddress>> resolve_unix(std::string_view text) {
   const std::string_view path = text.substr(unix_scheme.size());
   sockaddr_un raw{};
   // A zero byte would name an abstract socket, which has no file permissions.
-  if (path.empty() || path.size() >= sizeof(raw.sun_path) || path.find('\0') != std::string::npos) {
+  if (path.empty() || path.size() >= sizeof(raw.sun_path) || path.contains('\0')) {
     return bad_address(
         text, std::format("a socket path must be 1 to {} bytes long", sizeof(raw.sun_path) - 1));
   }
@@ -80,9 +80,8 @@ Result<std::vector<SocketAddress>> SocketAddress::resolve(std::string_view text)
     std::memcpy(&addresses.back().storage, each->ai_addr, each->ai_addrlen);
   }
   freeaddrinfo(found);
-  std::stable_partition(addresses.begin(), addresses.end(), [](const SocketAddress& each) {
-    return each.storage.ss_family == AF_INET;
-  });
+  std::ranges::stable_partition(
+      addresses, [](const SocketAddress& each) { return each.storage.ss_family == AF_INET; });
   return addresses;
 }
 

@@ -61,7 +61,7 @@ std::unique_ptr<Presenter> make_presenter(bool json) {
   return std::make_unique<PeopleLines>(supports_colour(STDOUT_FILENO));
 }
 
-enum class End { quit, asked };
+enum class End : std::uint8_t { quit, asked };
 
 // Commands until one is `quit`, somebody rings, or nobody reads our output any more. The end of the
 // input ends only the commands.

@@ -17,7 +17,7 @@ bool is_done(const std::future<void>& job, std::chrono::seconds timeout) {
 void BackgroundJobs::run(std::function<void()> job) {
   std::future<void> done = std::async(std::launch::async, std::move(job));
   if (is_done(done, foreground_wait)) return;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   std::erase_if(running_, [](const auto& other) { return is_done(other, {}); });
   running_.push_back(std::move(done));
 }

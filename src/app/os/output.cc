@@ -49,13 +49,13 @@ void reserve_standard_streams() {
 }
 
 bool Output::write(std::string_view lines) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (error_ == 0 && !write_all(descriptor_, lines)) error_ = errno;
   return error_ == 0;
 }
 
 int Output::exit_code() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   pollfd hung_up{descriptor_, 0, 0};
   if (error_ == 0 || error_ == EPIPE || poll(&hung_up, 1, 0) > 0) return 0;
   return print_error("cannot write the output: " + std::generic_category().message(error_));
@@ -126,7 +126,7 @@ OutputQueue::~OutputQueue() {
 }
 
 void OutputQueue::write(std::string text) {
-  const std::lock_guard lock{state_->mutex};
+  const std::scoped_lock lock{state_->mutex};
   if (!thread_.joinable()) thread_ = std::thread{[state = state_] { state->run(); }};
   if (state_->bytes + text.size() <= state_->options.buffer_bytes) {
     state_->bytes += text.size();

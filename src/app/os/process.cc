@@ -18,6 +18,7 @@
 
 #include "app/os/output.h"
 #include "app/os/signals.h"
+#include "base/text.h"
 
 namespace gossipod::app {
 namespace {
@@ -109,6 +110,7 @@ bool close_descriptors_from([[maybe_unused]] unsigned first) {
 // fork() briefly stalls the protocol thread while it copies the page tables, vfork() waits for the
 // exec, and posix_spawn() cannot set a parent-death signal.
 [[gnu::noinline]] pid_t spawn_child(const Launch& launch) {
+  // NOLINTNEXTLINE(bugprone-unsafe-functions)
   const pid_t pid = launch.options.await_exec ? vfork() : fork();
   if (pid == 0) exec_child(launch);
   return pid;
@@ -209,7 +211,7 @@ std::vector<int> open_descriptors() {
   std::error_code error;
   for (std::filesystem::directory_iterator entry{"/proc/self/fd", error}, end; entry != end;
        entry.increment(error)) {
-    all.push_back(std::atoi(entry->path().filename().c_str()));
+    all.push_back(parse_number<int>(entry->path().filename().native()).value_or(0));
   }
   return all;
 }

@@ -5,6 +5,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdint>
 #include <functional>
 #include <optional>
 #include <thread>
@@ -15,7 +16,7 @@ namespace gossipod::app {
 
 class Signals {
  public:
-  enum class Set {
+  enum class Set : std::uint8_t {
     interrupt,  // SIGINT
     stop,       // SIGINT, SIGTERM, and SIGHUP unless it is ignored, as under nohup(1)
     daemon,     // SIGINT, SIGTERM, SIGHUP, SIGUSR1 and SIGCHLD
@@ -59,7 +60,7 @@ class SignalThread {
 // within one second count as one, because timeout(1), wrappers and supervisors signal twice.
 class StopRequests {
  public:
-  enum class Kind { first, duplicate, force };
+  enum class Kind : std::uint8_t { first, duplicate, force };
   Kind on_signal();
 
  private:

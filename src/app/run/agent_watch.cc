@@ -48,7 +48,7 @@ AgentWatch::AgentWatch(Gossipod& node, DrainInbox& inbox, std::string agent,
 
 AgentWatch::~AgentWatch() {
   inbox_.set_listener({});
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   stopping_ = true;
   wake_.notify_all();
 }
@@ -102,7 +102,7 @@ void AgentWatch::await_change() {
 
 void AgentWatch::on_message(const DrainMessage& message) {
   if (message.sender != agent_) return;
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (message.kind == DrainMessage::Kind::changed) changed_ = true;
   if (message.kind == DrainMessage::Kind::response && message.id > answered_id_ &&
       message.id <= request_.id) {

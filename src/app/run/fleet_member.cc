@@ -114,7 +114,7 @@ class FleetMember final : public RunMember {
     if (ports_) ports_->hurry();
   }
   void withdraw(ServiceHealth health) override {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (!std::exchange(withdrawn_, true)) advertise(health);
   }
 
@@ -122,7 +122,7 @@ class FleetMember final : public RunMember {
   enum class Report : std::uint8_t { nothing, slow_start, started_late, failed, recovered };
 
   Report update(ServiceHealth health) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (withdrawn_ || health == health_) return Report::nothing;
     const TimePoint now{std::chrono::steady_clock::now() - started_};
     if (health == ServiceHealth::passing) {
@@ -171,7 +171,7 @@ class FleetMember final : public RunMember {
   }
 
   void change(const std::function<void()>& apply) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     apply();
     if (!withdrawn_) advertise(health_);
   }

@@ -48,7 +48,7 @@ Result<serf::Tags> parse_fleet_tags(std::string_view metadata,
 // `roles` holds the service that the role and port tags describe, if any.
 Result<Service> parse_fleet_service(std::string_view text, const std::vector<Service>& roles) {
   const std::size_t colon = text.find(':');
-  if (text.find(',') != std::string_view::npos) {
+  if (text.contains(',')) {
     return fleet_error("--service", text, "has a comma; repeat the flag for each service");
   }
   Service service{.name = lower_case(text.substr(0, colon))};

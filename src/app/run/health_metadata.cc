@@ -13,7 +13,7 @@ std::size_t metadata_room() { return limits::metadata_bytes_max - failing_tag.si
 
 std::string failing_metadata(std::string_view metadata) {
   std::string text{metadata};
-  if (!text.empty()) text += text.find(',') != std::string::npos ? ',' : ' ';
+  if (!text.empty()) text += text.contains(',') ? ',' : ' ';
   return text.append(failing_tag);
 }
 

@@ -29,7 +29,7 @@ PortWatch::PortWatch(std::vector<Endpoint> endpoints, OnChange on_change)
       thread_{[this](const std::stop_token& stop) { watch(stop); }} {}
 
 void PortWatch::hurry() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   poll_ports();
   pause_ = pause_min;
   hurried_.notify_all();

@@ -64,7 +64,7 @@ void SignalRelay::forward(pid_t service, const signalfd_siginfo& signal) {
     print_error(
         "cannot forward a signal: the service has changed its user, so gossipod needs CAP_KILL");
   if (suspends_the_job(signal)) Signals::raise_unblocked(number);
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   received_.insert(number);
   changed_.notify_all();
 }

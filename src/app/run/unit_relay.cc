@@ -218,7 +218,8 @@ void UnitRelay::forward() {
       const std::string line{take_until(rest, '\n')};
       if (!line.starts_with(main_pid)) {
         text.append(text.empty() ? "" : "\n").append(line);
-      } else if (const pid_t pid = std::atoi(&line[main_pid.size()]); is_descendant(pid)) {
+      } else if (const pid_t pid = parse_number<pid_t>(line.substr(main_pid.size())).value_or(0);
+                 is_descendant(pid)) {
         on_successor(pid, from_service);
       }
     }
