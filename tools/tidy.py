@@ -85,7 +85,8 @@ PUBLIC_ONLY = {
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/source.h", "base/utf8.h", "base/value_text.h",
                 "serf/machine.h", "serf/messages.h",
-                "runtime/posix/keyring_file.h", "runtime/resolver/resolver.h",
+                "runtime/resolver/resolver.h",
+                "runtime/posix/keyring_file.h", "runtime/posix/read_file.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h", "cluster/events/serf_queue.h",
                 "runtime/sockets/address.h", "runtime/sockets/routes.h",
@@ -99,6 +100,7 @@ PUBLIC_ONLY = {
 THIRD_PARTY = {
     "openssl/": ("src/envelope/cipher.", "src/runtime/tls/", "src/app/agent/config/key_store.cc",
                  "src/app/checks/https_check.cc", "tests/"),
+    "iconv.h": ("src/app/text/text.cc",),  # on macOS, it needs a library of its own
     "zlib.h": ("src/envelope/",),
     "zmq.h": ("bench/fanout/zeromq_transport.cc",),
     "re2/": ("src/serf/pattern.cc",),

@@ -8,6 +8,7 @@
 
 #include "base/secret.h"
 #include "base/text.h"
+#include "base/utf8.h"
 
 namespace gossipod {
 namespace {
@@ -167,7 +168,7 @@ std::string keyring_file_text(std::span<const Key> keys) {
 
 Result<std::vector<Key>> keys_of_keyring_file(std::string_view bytes) {
   // The content is ASCII, so encodings differ only in a byte-order mark and in zero bytes.
-  bytes.remove_prefix(std::min(bytes.find_first_not_of("\xEF\xBB\xBF\xFE\xFF"), bytes.size()));
+  take_byte_order_mark(bytes);
   std::string text;
   text.reserve(bytes.size());
   std::ranges::remove_copy(bytes, std::back_inserter(text), '\0');

@@ -31,4 +31,16 @@ std::string valid_utf8(std::string_view bytes) {
   return text;
 }
 
+Encoding take_byte_order_mark(std::string_view& bytes) {
+  const auto take = [&](std::string_view mark) {
+    const std::size_t size = bytes.size();
+    while (bytes.starts_with(mark)) bytes.remove_prefix(mark.size());  // tools may add another
+    return bytes.size() < size;
+  };
+  if (take("\xFF\xFE")) return Encoding::utf16_little_endian;
+  if (take("\xFE\xFF")) return Encoding::utf16_big_endian;
+  take(utf8_mark);
+  return Encoding::utf8;
+}
+
 }  // namespace gossipod

@@ -3,8 +3,8 @@ set(sources
   framed/connection_pool.cc framed/eviction.cc framed/framed_link.cc framed/packet_connection.cc
   posix/arrival_stamps.cc posix/batches.cc posix/file_attributes.cc posix/fork_guard.cc
   posix/keyring_file.cc posix/netlink_routes.cc posix/new_socket.cc posix/plain_routes.cc
-  posix/random_bytes.cc posix/ready_flag.cc posix/replace_file.cc posix/segments.cc
-  posix/sleep_time.cc posix/tcp_keepalive.cc posix/wipe_on_fork.cc
+  posix/random_bytes.cc posix/read_file.cc posix/ready_flag.cc posix/replace_file.cc
+  posix/segments.cc posix/sleep_time.cc posix/tcp_keepalive.cc posix/wipe_on_fork.cc
   sockets/address.cc sockets/arrival_time.cc sockets/driven_sink.cc sockets/lingerers.cc
   sockets/datagrams.cc sockets/routes.cc
   sockets/socket_link.cc sockets/socket_loop.cc sockets/socket_stream.cc sockets/sockets.cc

@@ -8,6 +8,7 @@
 
 #include "base/key_text.h"
 #include "base/text.h"
+#include "base/utf8.h"
 #include "serf/codec.h"
 #include "serf/lamport_clock.h"
 
@@ -143,7 +144,7 @@ bool is_truncated_line(std::string_view tail) {
 Snapshot::Replayed Snapshot::replay(std::string_view lines) {
   Replayed replayed;
   const std::size_t all = lines.size();
-  strip(lines, "\xef\xbb\xbf");
+  take_byte_order_mark(lines);
   std::size_t number = 1;
   const auto skip = [&] {
     if (replayed.skipped++ == 0) replayed.first_skipped = number;

@@ -5,7 +5,7 @@
 
 #include "app/client/invocation.h"
 #include "app/text/text.h"
-#include "runtime/posix/replace_file.h"
+#include "runtime/posix/read_file.h"
 
 namespace gossipod::app::client {
 namespace {
@@ -88,9 +88,10 @@ int run_keys(Invocation& invocation) {
 
   for (std::string* key : {&install, &use, &remove}) {
     if (*key != "-") continue;
-    key->assign(key_input_bytes_max, '\0');
-    if (!runtime::read_into(STDIN_FILENO, *key)) key->clear();
-    *key = std::string{trimmed(plain_text(*key))};
+    const auto bytes = runtime::read_file(STDIN_FILENO, key_input_bytes_max);
+    const auto text = bytes ? plain_text(*bytes) : bytes;
+    if (!text) return fail("Error reading standard input", text.error());
+    *key = trimmed(*text);
     if (key->empty()) return fail("Standard input has no key");
   }
 

@@ -9,7 +9,8 @@
 #include <utility>
 
 #include "base/text.h"
-#include "runtime/posix/replace_file.h"
+#include "runtime/posix/read_file.h"
+#include "runtime/sockets/fd.h"
 
 namespace gossipod::app::client {
 namespace {
@@ -101,14 +102,10 @@ std::string take_state_arguments(const Invocation& invocation, const StateFlags&
 }
 
 Result<std::string> read_state_value(const std::string& path) {
-  std::string value(limits::state_value_bytes_max + 1, '\0');
-  const runtime::Fd file{path == "-" ? ::fcntl(STDIN_FILENO, F_DUPFD_CLOEXEC, 0)
-                                     : ::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file || !runtime::read_into(file.get(), value))
-    return Error{Errc::system, "", std::generic_category().message(errno)};
-  if (value.size() <= limits::state_value_bytes_max) return value;
-  return Error{Errc::too_large, "",
-               std::format("a value is limited to {} bytes", limits::state_value_bytes_max)};
+  if (path == "-") return runtime::read_file(STDIN_FILENO, limits::state_value_bytes_max);
+  const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
+  if (!file) return Error{Errc::system, "", std::generic_category().message(errno)};
+  return runtime::read_file(file.get(), limits::state_value_bytes_max);
 }
 
 }  // namespace

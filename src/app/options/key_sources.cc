@@ -16,7 +16,7 @@
 #include "app/text/text.h"
 #include "app/text/words.h"
 #include "base/key_text.h"
-#include "runtime/posix/replace_file.h"
+#include "runtime/posix/read_file.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app {
@@ -54,25 +54,20 @@ class KeyCollector {
   // One key per line.
   Result<void> add_file(std::string_view source, const std::string& path) {
     const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-    if (!file) return unreadable(source, path, errno);
+    if (!file)
+      return key_error(source, shown(path) + ": " + std::generic_category().message(errno));
     if (is_open_to_all(file.get())) {
       given_.warnings.push_back(escaped(path) + ": any user can read these keys; chmod o-r it");
     }
-    std::string bytes(file_bytes_max + 1, '\0');
-    if (!runtime::read_into(file.get(), bytes)) return unreadable(source, path, errno);
-    if (bytes.size() > file_bytes_max) {
-      return key_error(source, escaped(path) + ": too large for a key file");
-    }
-    return add_lines(source, path, plain_text(bytes));
+    const auto bytes = runtime::read_file(file.get(), file_bytes_max);
+    const auto text = bytes ? plain_text(*bytes) : bytes;
+    if (!text) return key_error(source, shown(path) + ": " + text.error().detail);
+    return add_lines(source, path, *text);
   }
 
   GivenKeys take() { return std::move(given_); }
 
  private:
-  static Error unreadable(std::string_view source, const std::string& path, int problem) {
-    return key_error(source, shown(path) + ": " + std::generic_category().message(problem));
-  }
-
   Result<void> add_lines(std::string_view source, const std::string& path, std::string_view text) {
     const std::size_t before = given_.keys.size();
     for (std::size_t number = 1; !text.empty(); ++number) {

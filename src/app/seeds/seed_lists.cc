@@ -1,19 +1,15 @@
 #include "app/seeds/seed_lists.h"
 
-#include <fcntl.h>
 #include <gossipod/endpoint.h>
 #include <sys/stat.h>
-#include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <format>
 #include <utility>
 
 #include "app/text/text.h"
 #include "app/text/words.h"
-#include "runtime/sockets/fd.h"
+#include "runtime/posix/read_file.h"
 
 namespace gossipod::app {
 namespace {
@@ -27,30 +23,17 @@ constexpr auto command_interval = minutes{5};
 constexpr auto command_retry_interval = seconds{30};
 constexpr auto fast_polling_time = minutes{1};
 
-Error error(std::string why) { return {Errc::system, {}, std::move(why)}; }
-Error system_error() { return error(std::strerror(errno)); }
-Error too_long() { return error("larger than " + std::to_string(list_bytes_max / 1024) + " KiB"); }
-
-std::string version_of(const struct stat& found) {
-  return std::format("{} {} {} {} {}", found.st_dev, found.st_ino, found.st_size,
-                     found.st_mtim.tv_sec, found.st_mtim.tv_nsec);
-}
-
 // Returns nullopt if the file still matches `version`; otherwise updates `version`.
-std::optional<Result<std::string>> read_file(const std::string& path, std::string& version) {
-  // Without O_NONBLOCK, opening a FIFO would block until it has a writer.
-  const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
+std::optional<Result<std::string>> read_if_changed(const std::string& path, std::string& version) {
   struct stat found {};
-  if (!file || fstat(file.get(), &found) != 0) return system_error();
-  if (!S_ISREG(found.st_mode)) return error("not a regular file");
-  std::string now = version_of(found);
-  if (now == version) return std::nullopt;
-  std::string text(list_bytes_max + 1, '\0');
-  const ssize_t count = pread(file.get(), text.data(), text.size(), 0);
-  if (count < 0) return system_error();
-  version = std::move(now);
-  text.resize(static_cast<std::size_t>(count));
-  if (text.size() > list_bytes_max) return too_long();
+  std::string now;
+  if (stat(path.c_str(), &found) == 0) {
+    now = std::format("{} {} {} {} {}", found.st_dev, found.st_ino, found.st_size,
+                      found.st_mtim.tv_sec, found.st_mtim.tv_nsec);
+    if (now == version) return std::nullopt;
+  }
+  auto text = runtime::read_regular_file(path, list_bytes_max);
+  version = text ? now : "";
   return text;
 }
 
@@ -87,10 +70,11 @@ std::vector<std::string> split_seed_lists(const std::vector<std::string>& lists)
   return seeds;
 }
 
-std::vector<std::string> parse_list(std::string_view text) {
-  const std::string plain = plain_text(text);
+Result<std::vector<std::string>> parse_list(std::string_view text) {
+  const auto plain = plain_text(text);
+  if (!plain) return plain.error();
   std::vector<std::string> lines;
-  for (text = plain; !text.empty();) {
+  for (text = *plain; !text.empty();) {
     std::string_view line = take_until(text, '\n');
     line = trimmed(line.substr(0, line.find('#')));
     if (!line.empty()) lines.emplace_back(line);
@@ -120,8 +104,9 @@ bool SeedLists::read(Time now, std::size_t members) {
     if (!is_list(source.given)) continue;
     auto text = read(source, now);
     if (!text) continue;
-    auto seeds = *text ? parse_list(**text) : source.seeds;
-    std::string problem = *text ? "" : (*text).error().detail;
+    const auto listed = *text ? parse_list(**text) : text->error();
+    auto seeds = listed.value_or(source.seeds);
+    std::string problem = listed ? "" : listed.error().detail;
     if (std::erase_if(seeds, &is_list) > 0) problem = "ignored a nested file: or exec: seed";
     if (problem != std::exchange(source.last_error, problem) && !problem.empty()) {
       on_error_(source.given + ": " + problem);
@@ -137,7 +122,7 @@ bool SeedLists::read(Time now, std::size_t members) {
 std::optional<Result<std::string>> SeedLists::read(Source& source, Time now) const {
   const auto text = std::string_view{source.given};
   if (text.starts_with(file_prefix)) {
-    return read_file(source.given.substr(file_prefix.size()), source.version);
+    return read_if_changed(source.given.substr(file_prefix.size()), source.version);
   }
   if (source.next && now < *source.next && !fast_polling_) return std::nullopt;
   auto output = run(source.given.substr(exec_prefix.size()));
@@ -148,8 +133,8 @@ std::optional<Result<std::string>> SeedLists::read(Source& source, Time now) con
 Result<std::string> SeedLists::run(const std::string& command) const {
   auto text = shell_->run(
       command, {.longest = seed_command_timeout, .bytes_max = list_bytes_max, .stopped = stopped_});
-  if (text && text->size() > list_bytes_max) return too_long();
-  return text;
+  if (!text || text->size() <= list_bytes_max) return text;
+  return Error{Errc::too_large, {}, std::format("larger than {} KiB", list_bytes_max / 1024)};
 }
 
 std::vector<std::string> SeedLists::seeds() const {

@@ -32,7 +32,7 @@ namespace gossipod::app {
 [[nodiscard]] std::vector<std::string> split_seed_lists(const std::vector<std::string>& lists);
 
 // The seeds in the text of a file or the output of a command.
-[[nodiscard]] std::vector<std::string> parse_list(std::string_view text);
+[[nodiscard]] Result<std::vector<std::string>> parse_list(std::string_view text);
 
 class SeedLists {
  public:

@@ -1,6 +1,7 @@
 #include "app/text/text.h"
 
 #include <gossipod/bytes.h>
+#include <iconv.h>
 
 #include <algorithm>
 #include <array>
@@ -11,25 +12,21 @@
 namespace gossipod::app {
 namespace {
 
-std::string from_utf16(std::string_view bytes, bool big_endian) {
-  std::string text;
-  for (std::size_t at = 0; at + 1 < bytes.size(); at += 2) {
-    const auto high = static_cast<std::uint8_t>(bytes[at + (big_endian ? 0 : 1)]);
-    const auto low = static_cast<std::uint8_t>(bytes[at + (big_endian ? 1 : 0)]);
-    if (high == 0 && low < 0x80) {
-      text += static_cast<char>(low);
-    } else {
-      text += std::format("\\u{:02x}{:02x}", high, low);
-    }
-  }
+// Ignores half a character at the end, which `echo >>FILE` leaves.
+Result<std::string> from_utf16(std::string bytes, const char* encoding) {
+  std::string text(2 * bytes.size(), '\0');
+  char* input = bytes.data();
+  char* output = text.data();
+  std::size_t unread = bytes.size();
+  std::size_t room = text.size();
+  const iconv_t converter = iconv_open("UTF-8", encoding);
+  if (reinterpret_cast<std::intptr_t>(converter) == -1)
+    return Error{Errc::unsupported, "", "this system cannot convert UTF-16; save it as UTF-8"};
+  iconv(converter, &input, &unread, &output, &room);
+  iconv_close(converter);
+  if (unread > 1) return Error{Errc::invalid_config, "", "invalid UTF-16; save it as UTF-8"};
+  text.resize(text.size() - room);
   return text;
-}
-
-std::string without_mark(std::string_view bytes) {
-  if (bytes.starts_with("\xEF\xBB\xBF")) return std::string{bytes.substr(3)};
-  if (bytes.starts_with("\xFF\xFE")) return from_utf16(bytes.substr(2), false);
-  if (bytes.starts_with("\xFE\xFF")) return from_utf16(bytes.substr(2), true);
-  return std::string{bytes};
 }
 
 }  // namespace
@@ -61,10 +58,16 @@ std::size_t width_of(std::string_view text) {
       std::ranges::count_if(text, [](char c) { return (c & 0xc0) != 0x80; }));
 }
 
-std::string plain_text(std::string_view bytes) {
+Result<std::string> plain_text(std::string_view bytes) {
+  const Encoding encoding = take_byte_order_mark(bytes);
+  if (encoding != Encoding::utf8) {
+    const auto utf8 = from_utf16(std::string{bytes},
+                                 encoding == Encoding::utf16_big_endian ? "UTF-16BE" : "UTF-16LE");
+    return utf8 ? plain_text(*utf8) : utf8;
+  }
   std::string text;
   char before = 0;
-  for (const char letter : without_mark(bytes)) {
+  for (const char letter : bytes) {
     if (letter != '\n' || before != '\r') text += letter == '\r' ? '\n' : letter;
     before = letter;
   }

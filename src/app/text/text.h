@@ -1,6 +1,8 @@
 // Text helpers for all commands: escaping untrusted bytes, and normalising text files.
 #pragma once
 
+#include <gossipod/error.h>
+
 #include <cstdint>
 #include <ctime>
 #include <optional>
@@ -20,9 +22,9 @@ namespace gossipod::app {
 
 // The number of columns, if each UTF-8 character takes one.
 [[nodiscard]] std::size_t width_of(std::string_view text);
-// Removes a byte-order mark and converts line endings to \n. In UTF-16 input, characters outside
-// ASCII become JSON escapes.
-[[nodiscard]] std::string plain_text(std::string_view bytes);
+// Returns UTF-8 without a byte-order mark, and with \n as the line ending. The input may also be
+// UTF-16 with a mark.
+[[nodiscard]] Result<std::string> plain_text(std::string_view bytes);
 
 // The strings in `parts`, with `separator` between them.
 [[nodiscard]] std::string join(const auto& parts, std::string_view separator = ", ") {

@@ -2,7 +2,6 @@
 
 #include <fcntl.h>
 #include <gossipod/limits.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -11,8 +10,10 @@
 #include <utility>
 
 #include "base/secret.h"
+#include "base/utf8.h"
 #include "cluster/loop/own_thread.h"
 #include "runtime/posix/keyring_file.h"
+#include "runtime/posix/read_file.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::cluster {
@@ -48,33 +49,26 @@ bool StateFiles::open_file() {
 
 Result<StateFiles::Loaded> StateFiles::load() {
   if (snapshot_path_.empty()) return Loaded{};
-  const auto unreadable = [&] {
+  if (!open_file()) {
     return Error{Errc::system, "snapshot",
                  "failed to open snapshot: " + snapshot_path_ + ": " + errno_text() +
                      "; it must be a readable and writable file in an existing folder"};
-  };
+  }
   const auto invalid_file = [&](const std::string& why) {
     return Error{Errc::invalid_config, "snapshot",
                  snapshot_path_ + why + "; name another file, or remove it to start afresh"};
   };
-  struct stat about {};
-  if (!open_file() || ::fstat(file_.get(), &about) != 0) return unreadable();
-  if (!S_ISREG(about.st_mode)) return invalid_file(": is not a regular file");
-  if (std::cmp_greater(about.st_size, limits::serf_snapshot_bytes_max)) {
-    return invalid_file(": is larger than " +
-                        std::to_string(limits::serf_snapshot_bytes_max >> 20U) + " MiB");
-  }
-  std::string text(static_cast<std::size_t>(about.st_size), '\0');
-  if (!runtime::read_into(file_.get(), text)) return unreadable();
-  if (text.starts_with("\xff\xfe") || text.starts_with("\xfe\xff")) {
+  const auto text = runtime::read_regular_file(snapshot_path_, limits::serf_snapshot_bytes_max);
+  if (!text) return invalid_file(": " + text.error().detail);
+  if (std::string_view start = *text; take_byte_order_mark(start) != Encoding::utf8) {
     return invalid_file(":1: is UTF-16, and must be saved as UTF-8");
   }
-  const auto replayed = snapshot_.replay(text);
+  const auto replayed = snapshot_.replay(*text);
   const std::string line = std::to_string(replayed.first_skipped);
   if (replayed.skipped > replayed.understood)
     return invalid_file(":" + line + ": is not a snapshot line");
   bytes_ = replayed.bytes;
-  if (bytes_ < text.size()) cut_at_ = bytes_;
+  if (bytes_ < text->size()) cut_at_ = bytes_;
   Loaded loaded{snapshot_};
   if (replayed.torn) loaded.warning = "the last line is incomplete and was skipped";
   if (replayed.skipped > 0) {

@@ -90,16 +90,6 @@ bool forbids_replacing(int error) {
 
 }  // namespace
 
-bool read_into(int descriptor, std::string& buffer) {
-  for (std::size_t at = 0; at < buffer.size();) {
-    const ssize_t count = ::read(descriptor, &buffer[at], buffer.size() - at);
-    if (count < 0 && errno != EINTR) return false;
-    if (count == 0) buffer.resize(at);
-    if (count > 0) at += static_cast<std::size_t>(count);
-  }
-  return true;
-}
-
 bool write_whole(int descriptor, std::string_view content) {
   while (!content.empty()) {
     const ssize_t written = ::write(descriptor, content.data(), content.size());

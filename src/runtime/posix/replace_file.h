@@ -22,7 +22,5 @@ namespace gossipod::runtime {
 
 // Returns false and sets errno on failure.
 [[nodiscard]] bool write_whole(int descriptor, std::string_view content);
-// Fills `buffer`, or shortens it if the file ends first. Returns false, with errno, on an error.
-[[nodiscard]] bool read_into(int descriptor, std::string& buffer);
 
 }  // namespace gossipod::runtime

@@ -1,19 +1,16 @@
 #include "runtime/tls/pem_files.h"
 
-#include <fcntl.h>
 #include <gossipod/limits.h>
 #include <openssl/pem.h>
-#include <sys/stat.h>
 
 #include <algorithm>
-#include <cerrno>
 #include <string_view>
-#include <system_error>
 #include <utility>
 
 #include "base/secret.h"
 #include "base/text.h"
-#include "runtime/sockets/fd.h"
+#include "base/utf8.h"
+#include "runtime/posix/read_file.h"
 
 namespace gossipod::runtime {
 namespace {
@@ -26,17 +23,16 @@ class PemText {
   PemText() = default;
   PemText(const PemText&) = delete;
   PemText& operator=(const PemText&) = delete;
-  ~PemText() {
-    wipe(raw_);
-    wipe(text_);
-  }
+  ~PemText() { wipe(text_); }
 
   [[nodiscard]] Result<void> read(const std::string& path) {
-    if (auto loaded = load(path); !loaded) return loaded;
-    if (raw_.starts_with("\xff\xfe") || raw_.starts_with("\xfe\xff")) {
-      return pem_error("is UTF-16; save it as UTF-8");
-    }
-    normalize();
+    auto bytes = read_regular_file(path, limits::tls_file_bytes_max);
+    if (!bytes) return pem_error(bytes.error().detail);
+    std::string_view content = *bytes;
+    const Encoding encoding = take_byte_order_mark(content);
+    normalize(content);
+    wipe(*bytes);
+    if (encoding != Encoding::utf8) return pem_error("is UTF-16; save it as UTF-8");
     if (text_.empty()) return pem_error("is empty");
     if (count("-----BEGIN ") == 0) {
       return pem_error("is not PEM; convert a DER or PKCS #12 file with openssl");
@@ -59,44 +55,20 @@ class PemText {
   }
 
  private:
-  [[nodiscard]] Result<void> load(const std::string& path) {
-    // O_NONBLOCK, because opening a named pipe would wait for a writer.
-    const Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
-    struct stat status {};
-    if (!file || ::fstat(file.get(), &status) != 0) {
-      return pem_error(std::generic_category().message(errno));
-    }
-    if (!S_ISREG(status.st_mode)) return pem_error("is not a regular file");
-    if (std::cmp_greater(status.st_size, limits::tls_file_bytes_max)) {
-      return pem_error("is larger than " + std::to_string(limits::tls_file_bytes_max >> 20U) +
-                       " MiB");
-    }
-    raw_.resize(static_cast<std::size_t>(status.st_size));
-    for (std::size_t size = 0; size < raw_.size();) {
-      const ssize_t got = ::read(file.get(), &raw_[size], raw_.size() - size);
-      if (got < 0 && errno == EINTR) continue;
-      if (got < 0) return pem_error(std::generic_category().message(errno));
-      if (got == 0) return pem_error("changed while it was read");
-      size += static_cast<std::size_t>(got);
-    }
-    return {};
-  }
-
   // Removes what editors and `cat` add, and OpenSSL rejects or silently skips: indentation, empty
   // lines, byte order marks, other line ends, and an end that runs into the next beginning.
-  void normalize() {
-    constexpr std::string_view byte_order_mark = "\xef\xbb\xbf";
+  void normalize(std::string_view rest) {
     constexpr std::string_view begin = "-----BEGIN ";
-    text_.reserve(2 * raw_.size() + 1);  // growing would leave copies of the key
-    for (std::string_view rest = raw_; !rest.empty();) {
+    text_.reserve(2 * rest.size() + 1);  // growing would leave copies of the key
+    while (!rest.empty()) {
       std::string_view line = rest.substr(0, rest.find_first_of("\r\n"));
       const std::size_t joined =
           line.starts_with("-----END ") ? line.find(begin) : std::string_view::npos;
       line = line.substr(0, joined);
       rest.remove_prefix(
           std::min(rest.size(), line.size() + (joined == std::string_view::npos ? 1 : 0)));
-      if (line.starts_with(byte_order_mark)) line.remove_prefix(byte_order_mark.size());
-      if (line.ends_with(byte_order_mark)) line.remove_suffix(byte_order_mark.size());
+      take_byte_order_mark(line);
+      if (line.ends_with(utf8_mark)) line.remove_suffix(utf8_mark.size());
       line = trimmed(line);
       if (!line.empty()) text_.append(line).push_back('\n');
     }
@@ -108,7 +80,6 @@ class PemText {
     return last.starts_with('-') && !(last.starts_with("-----END ") && last.ends_with("-----"));
   }
 
-  std::string raw_;
   std::string text_;
 };
 

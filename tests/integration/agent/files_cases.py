@@ -78,7 +78,7 @@ class BadInput(unittest.TestCase):
 
     def test_config_files(self):
         for content, said in (
-                ('{\r\n"bind": "x",\r\n}', "'f': line 2: a comma after the last item; remove"),
+                ('{\r\n"bind": "x",\r\n}', "'f': line 3, column 1: .*no trailing commas"),
                 ('{\n\n"node_nmae": "x"}', "line 3: unknown key 'node_nmae'.*'node_name'"),
                 ('{"join": []}', "nearest is 'start_join'"),
                 ('{"mdns": {"disable_ip4": true}}', "nearest is 'mdns.disable_ipv4'"),
@@ -92,19 +92,20 @@ class BadInput(unittest.TestCase):
                 ('{"event_handlers": [\n"x=y"]}', r"Event 'x' invoking 'y'.*\('f', line 2\)"),
                 ('{"user_event_size_limit": 9217}', r"9,?216.*\('f', line 1\)"),
                 ('{"enable_syslog": true, "syslog_socket": "none"}', "Syslog setup failed: none"),
-                ('{\n// x\n}', "line 2: JSON has no comments"),
-                (f'{{"encrypt_key": "{KEYS[0]}', "ends too early"),
-                (b'{"role": "K\xf6ln"}', "save the file as UTF-8"),
-                ("{}\0{", "zero byte"), ("{}\n{}", "line 2: there is text after"), ("", "is empty"),
+                ('{\n// x\n}', "line 2, column 1: .*no comments"),
+                (f'{{"encrypt_key": "{KEYS[0]}', "missing closing quote"),
+                (b'{"role": "K\xf6ln"}', "column 12: .*ill-formed UTF-8"),
+                (b'\xff\xfe"\0\0\xd8"\0', "invalid UTF-16"), ("{}\0{", "zero byte"),
+                ("{}\n{}", "line 2, column 1: .*expected end of input"), ("", "is empty"),
                 ("[]", "expected an object"), ("[" * 100000, "nested too deeply")):
             self.refused(["-config-file", "f"], said, content)
 
     def test_state_files(self):
         for flag, content, said in (
                 ("-keyring-file", "[]", "Keyring file contains no keys"),
-                ("-keyring-file", f'[\n"{KEYS[0]}",\n"{KEYS[0][:20]}', "line 3: .*ends too early"),
+                ("-keyring-file", f'[\n"{KEYS[0]}",\n"{KEYS[0][:20]}', "line 3, .*closing quote"),
                 ("-keyring-file", f'[\n"{KEYS[0][:20]}"]', "line 2: a key is 16, 24 or 32"),
-                ("-keyring-file", KEYS[0], "line 1: this is not JSON"),
+                ("-keyring-file", KEYS[0], "line 1, column .*JSON has straight double quotes"),
                 ("-tags-file", '{\n"port": 80}', "line 2: the tag 'port' must be a string"),
                 ("-tags-file", json.dumps({"x": "x" * 600}), "512.*'f'"),
                 ("-tags-file", "", "is empty"),

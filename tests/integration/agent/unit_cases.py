@@ -77,7 +77,7 @@ class Unit(ServiceCase):
         a.write("config.json", {"tags_file": "bad"})
         self.assertEqual(reload(a.process).returncode, 1)
         a.wait_for_line("Failed to reload")
-        self.assertEqual(a.output().count("ends too early"), 1)
+        self.assertEqual(a.output().count("unexpected end of input"), 1)
 
     def test_a_reload_does_not_read_a_pipe_again(self):
         a = self.start("a", [], prefix=["bash", "-c", 'exec "$@" -tags-file <(echo {})', "bash"])

@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cctype>
 #include <cerrno>
 #include <format>
 #include <nlohmann/json.hpp>
@@ -16,6 +15,7 @@
 #include "app/text/text.h"
 #include "base/key_text.h"
 #include "base/text.h"
+#include "runtime/posix/read_file.h"
 #include "runtime/sockets/fd.h"
 
 namespace gossipod::app::agent {
@@ -24,39 +24,13 @@ namespace {
 constexpr std::size_t json_bytes_max = 1 << 20;
 constexpr std::size_t json_depth_max = 32;  // Consul's files have about ten levels
 
-bool ends_in_letter(std::string_view text) {
-  return !text.empty() && std::isalpha(static_cast<std::uint8_t>(text.back())) != 0;
-}
-
-bool ends_in_unquoted_text(std::string_view text) {
-  return text.find_last_of("\"{}[]:,0123456789 \t\n") != text.size() - 1 &&
-         !text.ends_with("true") && !text.ends_with("false") && !text.ends_with("null");
-}
-
-// `read` ends with the byte at which parsing failed. `is_complete`: after a whole object or list.
-const char* syntax_remedy(std::string_view read, bool at_end, bool is_complete) {
-  bool in_string = false;
-  std::size_t escape_end = 0;
-  for (std::size_t at = 0; at + 1 < read.size(); ++at) {
-    if (read[at] == '"') in_string = !in_string;
-    if (read[at] != '\\') continue;
-    ++at;
-    escape_end = at + (read[at] == 'u' ? 5 : 1);
-  }
-  if (!in_string && (read.ends_with('/') || read.ends_with('#')))
-    return "JSON has no comments; remove it";
-  if (is_complete) return "there is text after the end of the JSON; remove it";
-  if (at_end) return "the file ends too early; complete it, or restore it from a copy";
-  if (read.size() <= escape_end) return "an unescaped backslash; write \\\\";
-  if (in_string && !is_utf8(read)) return "this is not UTF-8; save the file as UTF-8";
-  if (in_string && static_cast<std::uint8_t>(read.back()) < ' ')
-    return R"(a string is not closed; end it with ", or write \n and \t)";
-  // A word that begins like `true` or `null` fails at the byte after that beginning.
-  const std::string_view before = read.substr(0, read.size() - 1);
-  const bool ends_word = ends_in_letter(before) && !ends_in_letter(read);
-  if (!in_string && (ends_in_unquoted_text(read) || (ends_word && ends_in_unquoted_text(before))))
-    return "this is not JSON; put keys and strings in straight double quotes";
-  return "this is not JSON; look for a missing comma, colon, quote or bracket here or just before";
+// The parser's reason, without the text that it quotes from the file.
+std::string_view syntax_problem(const nlohmann::ordered_json::exception& error) {
+  constexpr int number_overflow = 406;
+  if (error.id == number_overflow) return "the number is too large";
+  std::string_view message = error.what();
+  message.remove_prefix(message.find('-') + 1);  // its own position and context
+  return trimmed(message.substr(0, message.find("; last read")));
 }
 
 class JsonReader final : public nlohmann::ordered_json::json_sax_t {
@@ -102,19 +76,15 @@ class JsonReader final : public nlohmann::ordered_json::json_sax_t {
   }
 
   bool parse_error(std::size_t end, const std::string&,
-                   const nlohmann::ordered_json::exception&) override {
-    const std::string_view read = std::string_view{text_}.substr(0, std::max<std::size_t>(end, 1));
-    const auto before = read.substr(0, read.size() - 1).find_last_not_of(" \t\r\n");
-    if ((read.ends_with('}') || read.ends_with(']')) && before < read.size() &&
-        read[before] == ',') {
-      error_ = decoding_error(path_, line_at(before), "a comma after the last item; remove it");
-    } else {
-      const bool is_complete =
-          open_.size() == 1 && !top_.items.empty() &&
-          (top_.items[0].kind == Kind::object || top_.items[0].kind == Kind::list);
-      error_ = decoding_error(path_, line_at(read.size() - 1),
-                              syntax_remedy(read, end > text_.size(), is_complete));
-    }
+                   const nlohmann::ordered_json::exception& error) override {
+    const std::string_view before =
+        std::string_view{text_}.substr(0, std::clamp<std::size_t>(end, 1, text_.size()) - 1);
+    error_ = {
+        Errc::invalid_config, "",
+        std::format("Error decoding '{}': line {}, column {}: {}. JSON has straight double "
+                    "quotes, no comments and no trailing commas",
+                    path_, line_at(before.size()),
+                    width_of(before.substr(before.rfind('\n') + 1)) + 1, syntax_problem(error))};
     return false;
   }
 
@@ -171,7 +141,9 @@ Result<void> check_format(const JsonValue& file, int format, const std::string& 
 }
 
 Result<JsonValue> parse_json(std::string_view bytes, const std::string& path) {
-  return JsonReader{plain_text(bytes), path}.read();
+  auto text = plain_text(bytes);
+  if (!text) return decoding_error(path, 1, text.error().detail);
+  return JsonReader{*std::move(text), path}.read();
 }
 
 Result<JsonValue> read_json(const std::string& path) {
@@ -184,17 +156,11 @@ Result<std::string> read_small_file(const std::string& path) {
   // Opening a pipe must not block until it has a writer.
   const runtime::Fd file{open(path.c_str(), O_RDONLY | O_CLOEXEC | O_NONBLOCK)};
   if (!file || fcntl(file.get(), F_SETFL, 0) != 0) return reading_error(path, errno);
-  std::string bytes;
-  while (bytes.size() <= json_bytes_max) {
-    const std::size_t size = bytes.size();
-    bytes.resize(size + 4096);  // a buffer on the stack would keep a copy of any keys
-    const ssize_t count = read(file.get(), &bytes[size], bytes.size() - size);
-    if (count < 0) return reading_error(path, errno);
-    bytes.resize(size + static_cast<std::size_t>(count));
-    if (count == 0) return bytes;
-  }
-  return Error{Errc::too_large, "",
-               std::format("Error reading '{}': larger than 1 MiB; is it the right file?", path)};
+  auto bytes = runtime::read_file(file.get(), json_bytes_max);
+  if (bytes) return bytes;
+  return Error{
+      bytes.error().code, "",
+      std::format("Error reading '{}': {}; is it the right file?", path, bytes.error().detail)};
 }
 
 Result<std::string> read_secret_file(const std::string& path) {

@@ -1,4 +1,4 @@
-// Parses hand-written JSON files. Values carry their line number, and errors suggest a fix.
+// Parses hand-written JSON files. Values carry their line number.
 //
 // Errors never include a value, because it may be a key.
 #pragma once

@@ -34,7 +34,7 @@ Result<std::string> read_token(const Settings& settings, const std::string& key,
       ::stat(path.c_str(), &file) != 0 || (file.st_mode & (S_IROTH | S_IWOTH)) != 0)
     return refusal(std::format("'{}' is readable or writable by other users; use chmod 600{}", path,
                                for_secret));
-  std::string token{trimmed(plain_text(*bytes))};
+  std::string token{trimmed(plain_text(*bytes).value_or(""))};
   if (token.size() < client_limits::token_bytes_min ||
       token.size() > client_limits::token_bytes_max ||
       !std::ranges::all_of(token, [](char c) { return c > ' ' && c <= '~'; })) {

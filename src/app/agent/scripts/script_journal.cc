@@ -8,11 +8,13 @@
 #include <cerrno>
 #include <filesystem>
 #include <format>
+#include <limits>
 #include <system_error>
 #include <utility>
 
 #include "app/agent/config/default_paths.h"
 #include "app/os/state_folder.h"
+#include "runtime/posix/read_file.h"
 #include "runtime/posix/replace_file.h"
 
 namespace gossipod::app::agent {
@@ -37,10 +39,11 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::
                              path, reason)};
   };
   if (!S_ISREG(status.st_mode)) return refusal("it is not a regular file");
-  std::string bytes(static_cast<std::size_t>(status.st_size), '\0');
   const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file || !runtime::read_into(file.get(), bytes)) return refusal(journal_errno());
-  auto journal = decode_journal(bytes);
+  if (!file) return refusal(journal_errno());
+  const auto bytes = runtime::read_file(file.get(), std::numeric_limits<ssize_t>::max());
+  if (!bytes) return refusal(bytes.error().detail);
+  auto journal = decode_journal(*bytes);
   if (!journal) return refusal(journal.error().detail);
   journal->is_private = fstat(file.get(), &status) == 0 && status.st_uid == geteuid() &&
                         (status.st_mode & (S_IWGRP | S_IWOTH)) == 0;

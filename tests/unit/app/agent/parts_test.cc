@@ -29,25 +29,22 @@ Settings merged(const Texts& files) {
   return settings;
 }
 
-TEST(AgentConfig, ASyntaxErrorNamesItsRemedy) {
-  const std::map<std::string, Texts> files_by_remedy{
-      {"ends too early",
-       {R"({"a": 1)", R"({"a": "b/)", R"({"a": "\u00)", R"({"a": tr)", "[-", "[\"\xc3"}},
-      {"as UTF-8", {"[\"K\xf6ln\"]", "[\"caf\xe9\"]"}},
-      {"unescaped backslash", {R"(["C:\data"])", R"(["C:\users"])", "[\"C:\\\xc3\x9c\"]"}},
-      {"not closed", {"{\"a\": \"b,\n\"c\": 1}", "[\"\\\\\t\"]"}},
-      {"no comments", {"{ // a\n}", "# a\n{}", "{} // a"}},
-      {"text after the end", {"{} {}", "{}}", "{}\"", "{}n"}},
-      {"straight double quotes",
-       {"{a: 1}", "{n: 1}", "['a']", "[n1]", "4key=", "[10.0.0.1]", "[\xe2\x80\x9cz\xe2\x80\x9d]"}},
-      {"missing comma",
-       {R"({"a": 1 "b": 2})", R"({"a\"" 1})", "[1 true]", "[null}", "[1,,2]", "[1.]",
-        R"("a": 1)"}}};
-  for (const auto& [remedy, files] : files_by_remedy) {
-    for (const std::string& file : files) {
-      const std::string message = parse_json(file, "f").error_or({}).detail;
-      EXPECT_NE(message.find(remedy), std::string::npos) << file << ": " << message;
-    }
+TEST(AgentConfig, ASyntaxErrorGivesItsPlaceAndReasonButNoText) {
+  const std::map<std::string, std::string> errors{
+      {"{\"a\": \"s3cret", "line 1, column 13: invalid string: missing closing quote"},
+      {"{\"a\": \"s3cret\n}", "line 1, column 14: invalid string: control character U+000A"},
+      {"{\"a\": \"s3cret\"", "line 1, column 14: unexpected end of input; expected '}'"},
+      {"[\r\n\"\xc3\x9c\", s3cret]", "line 2, column 6: invalid literal"},
+      {"[\"s3cret\" \"s3cret\"]", "line 1, column 18: unexpected string literal; expected ']'"},
+      {"[\"s3cret\",\n]", "line 2, column 1: unexpected ']'"},
+      {R"(["s3cret\d"])", "line 1, column 10: invalid string: forbidden character after backslash"},
+      {"[\"s3cret\xf6\"]", "line 1, column 9: invalid string: ill-formed UTF-8 byte"},
+      {"[31337e999]", "line 1, column 10: the number is too large"},
+      {"{} // s3cret", "line 1, column 4: invalid literal"}};
+  for (const auto& [file, error] : errors) {
+    const std::string message = parse_json(file, "f").error_or({}).detail;
+    EXPECT_TRUE(message.starts_with("Error decoding 'f': " + error)) << message;
+    EXPECT_FALSE(message.contains("s3") || message.contains("31337")) << message;
   }
 }
 

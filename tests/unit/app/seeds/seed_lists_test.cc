@@ -20,13 +20,13 @@ using namespace std::chrono_literals;
 using Texts = std::vector<std::string>;
 
 TEST(SeedListsTest, IgnoresCommentsBlankLinesAndByteOrderMark) {
-  EXPECT_EQ(parse_list("\xef\xbb\xbf"
-                       "a:1\r\n\r\n# all of them\r\n  b # the second\n\n\tdns+c:2 \nd"),
+  EXPECT_EQ(*parse_list("\xef\xbb\xbf"
+                        "a:1\r\n\r\n# all of them\r\n  b # the second\n\n\tdns+c:2 \nd"),
             (Texts{"a:1", "b", "dns+c:2", "d"}));
-  EXPECT_EQ(parse_list("# seeds\ra\rb\r"), (Texts{"a", "b"}));
-  EXPECT_EQ(parse_list({"\xff\xfex\0\r\0\n\0y\0", 10}), (Texts{"x", "y"}));
-  EXPECT_EQ(parse_list(""), Texts{});
-  EXPECT_EQ(parse_list("\n#\n \r\n"), Texts{});
+  EXPECT_EQ(*parse_list("# seeds\ra\rb\r"), (Texts{"a", "b"}));
+  EXPECT_EQ(*parse_list({"\xff\xfex\0\r\0\n\0y\0", 10}), (Texts{"x", "y"}));
+  EXPECT_EQ(*parse_list(""), Texts{});
+  EXPECT_EQ(*parse_list("\n#\n \r\n"), Texts{});
 }
 
 TEST(SeedListsTest, SplitsOptionValues) {

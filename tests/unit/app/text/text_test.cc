@@ -21,6 +21,16 @@ TEST(Text, Utf8IsTold) {
   }
 }
 
+TEST(Text, FilesBecomeUtf8WithLineFeeds) {
+  for (const auto file :
+       {"\xC3\xA4\xF0\x9F\x98\x80\r\n"sv, "\xEF\xBB\xBF\xC3\xA4\xF0\x9F\x98\x80\r"sv,
+        "\xFF\xFE\xE4\0\x3D\xD8\0\xDE\r\0\n\0"sv, "\xFF\xFE\xE4\0\x3D\xD8\0\xDE\n\0\n"sv,
+        "\xFE\xFF\0\xE4\xD8\x3D\xDE\0\0\n"sv}) {
+    EXPECT_EQ(plain_text(file).value_or(""), "\xC3\xA4\xF0\x9F\x98\x80\n") << to_hex(file);
+  }
+  EXPECT_FALSE(plain_text("\xFF\xFEx\0\x3D\xD8x\0"sv)) << "half a surrogate pair";
+}
+
 TEST(Text, StrangersCannotMoveTheCursor) {
   EXPECT_EQ(escaped("caf\xC3\xA9 \xE2\x82\xAC"), "caf\xC3\xA9 \xE2\x82\xAC");
   EXPECT_EQ(escaped("a\x1b[2Jb\n\r\x7f"), "a\\x1b[2Jb\\x0a\\x0d\\x7f");
