@@ -5,18 +5,5 @@ set(unit_file ${systemd_files}/gossipod-agent.service)
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${unit_file})
 file(READ ${unit_file} unit)
 file(CONFIGURE OUTPUT gossipod-agent.service CONTENT "@unit@" @ONLY)
-
-# An installation over a unit from before 0.11 keeps its RPC port, as in debian/gossipod.postinst.
-string(CONFIGURE [[
-  get_filename_component(gossipod_unit "@GOSSIPOD_UNIT_DIR@/gossipod-agent.service" ABSOLUTE
-    BASE_DIR "${CMAKE_INSTALL_PREFIX}/")
-  if(EXISTS "$ENV{DESTDIR}${gossipod_unit}")
-    file(STRINGS "$ENV{DESTDIR}${gossipod_unit}" gossipod_defaults REGEX "gossipod[.]defaults")
-    if(NOT gossipod_defaults)
-      file(INSTALL "@systemd_files@/keep-rpc-port.conf" DESTINATION "${gossipod_unit}.d")
-    endif()
-  endif()
-]] keep_rpc_port @ONLY)
-install(CODE "${keep_rpc_port}")
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/gossipod-agent.service DESTINATION ${GOSSIPOD_UNIT_DIR})
 install(FILES ${systemd_files}/sysusers.conf RENAME gossipod.conf DESTINATION lib/sysusers.d)

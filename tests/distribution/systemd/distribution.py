@@ -26,10 +26,7 @@ class Distribution:
                   input=output_of(*archiver, *FOLDERS, cwd=ROOT))
         self.command = tree / "gossipod"
         output_of("strip", "-o", self.command, command)
-        # An earlier release's rules do not prefer Debian's libraries to those of another compiler.
-        multiarch = output_of("dpkg-architecture", "--query", "DEB_HOST_MULTIARCH").decode().strip()
-        earlier = {"LD_LIBRARY_PATH": f"/usr/lib/{multiarch}"} if commit else {}
-        output_of("debian/rules", "binary", cwd=tree, env=os.environ | earlier | {
+        output_of("debian/rules", "binary", cwd=tree, env=os.environ | {
             "DH_OPTIONS": "--package=gossipod", "DEB_BUILD_OPTIONS": "nostrip",
             "DPKG_DEB_COMPRESSOR_TYPE": "none"})
         (self.package,) = folder.glob("*.deb")

@@ -2,7 +2,7 @@
 
 import json
 
-from systemd_fixture import AS_NOBODY, KEY, SECOND_KEY, SOCKET, UNIT, SystemdCase
+from systemd_fixture import AS_NOBODY, KEY, SECOND_KEY, UNIT, SystemdCase
 
 NEEDS_THE_STATIC_USER = {"dbus": "systemctl is-active dbus"}
 DROP_IN = f"/etc/systemd/system/{UNIT}.service.d/override.conf"
@@ -24,8 +24,8 @@ class Installation(SystemdCase):
 
     def assert_upgraded(self):
         self.wait_for_member("host", "alive")
-        self.assertIn("repairs", self.sh("gossipod maint -rpc-addr 127.0.0.1:7373"))
-        self.assertIn("rpc_auth", self.sh(f"{AS_NOBODY} gossipod maint", succeeds=False))
+        self.assertIn("repairs", self.sh("gossipod maint"))
+        self.assert_socket_only()
         self.sh(f"gossipod keys -use {SECOND_KEY}; gossipod maint -disable")
         self.assertEqual([SECOND_KEY, KEY], json.loads(self.sh("cat /var/lib/gossipod/keyring")))
         self.wait_for_checks(NEEDS_THE_STATIC_USER, "passing")
@@ -93,26 +93,18 @@ class Installation(SystemdCase):
         self.assert_socket_only()
         self.wait_for_checks(NEEDS_THE_STATIC_USER, "passing")
 
-    def test_an_upgraded_package_keeps_its_port_and_state(self):
+    def test_an_upgraded_package_keeps_its_state(self):
         self.install(self.released)
         self.start_released_agent()
-        drop_in = self.install().split("to close it, see ")[1].split()[0]
-        self.assert_upgraded()
-        self.sh(f"rm {drop_in}")
         self.install()
-        self.assert_socket_only()
+        self.assert_upgraded()
 
-    def test_an_upgraded_make_install_keeps_its_port_and_state(self):
+    def test_an_upgraded_make_install_keeps_its_state(self):
         self.released.make_install(self.machine.root)
         self.start_released_agent()
         self.current.make_install(self.machine.root)
-        self.sh(f"systemctl daemon-reload; systemctl restart {UNIT}")  # without the static user
-        self.sh(f"systemctl stop {UNIT}; systemd-sysusers; systemctl start {UNIT}")
+        self.sh(f"systemctl daemon-reload; systemctl restart {UNIT}")
         self.assert_upgraded()
-        self.write("/etc/gossipod/rpc.json", json.dumps({"rpc_addr": SOCKET}))
-        self.sh("gossipod agent -validate -bind 127.0.0.1 -config-file /etc/gossipod/rpc.json\n"
-                f"systemctl restart {UNIT}")
-        self.assert_socket_only()
 
     def test_removal_stops_the_agent_and_keeps_its_state(self):
         self.start_cluster()

@@ -19,7 +19,7 @@ from support.runner import run
 from systemd_fixture import SystemdCase
 from unit_cases import Access, Lifecycle, Restrictions
 
-RELEASE = "9bde24b1"
+RELEASE = "a8b6a2af"
 CACHE = ROOT / "build/systemd"
 
 

@@ -8,7 +8,5 @@ foreach(folder bash-completion fish man)
   install(DIRECTORY DESTINATION share/${folder})
 endforeach()
 
-include(cmake/systemd.cmake OPTIONAL RESULT_VARIABLE found)
-if(NOT found)  # an earlier release
-  install(FILES packaging/systemd/gossipod-agent.service DESTINATION lib/systemd/system)
-endif()
+set(GOSSIPOD_WITH_OUTLETS ON)  # read by the packaging of 0.18
+include(cmake/systemd.cmake)
