@@ -566,8 +566,6 @@ Result<void> Node::multicast(TimePoint now, Bytes payload, const MulticastOption
   return parts_->broadcasts.multicast(now, payload, options);
 }
 
-std::optional<GossipCopy> Node::poll_gossip_copy() { return parts_->broadcasts.poll_gossip_copy(); }
-
 void Node::on_gossip_copy(TimePoint now, const GossipCopy& copy) {
   parts_->gossip.on_input(now);
   parts_->broadcasts.on_gossip_copy(now, copy);

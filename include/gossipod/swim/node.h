@@ -119,7 +119,6 @@ class GOSSIPOD_EXPORT Node {
   // `refuse_from` until end_draining(). The calls nest, and the earliest time counts.
   void begin_draining(TimePoint refuse_from);
   void end_draining();
-  [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy();
   // Takes another member's copy as if multicast had brought it, and passes it on if necessary.
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);
   // Asks the origin about the message with that GossipCopy::id. Returns false if multicast has

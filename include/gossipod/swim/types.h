@@ -89,7 +89,7 @@ class GossipSink;
 struct MulticastOptions {
   TimePoint deadline = never;  // from then on the message is neither sent nor delivered
   bool also_gossip = false;    // produce a GossipCopy even if no member needs one
-  // Only for the library's own layers: the copy and the tag go there, not to poll_gossip_copy().
+  // Only for the library's own layers: it gets the copy and the tag. Without it, no copy is made.
   GossipSink* sink = nullptr;
   std::uint64_t tag = 0;
   // When it was admitted against Node::multicast_credit(). It is then never `busy`.

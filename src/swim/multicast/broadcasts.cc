@@ -117,17 +117,11 @@ void Broadcasts::settle(TimePoint now) {
       if (ticket && first_copy_.id == 0 && outbox->needs_gossip()) first_copy_ = *ticket;
       continue;
     }
-    GossipCopy copy{{message.payload.begin(), message.payload.end()},
-                    message.deadline,
-                    message.accepted,
-                    std::move(id)};
-    if (message.sink != nullptr) {
-      message.sink->add_copy(now, copy, message.tag);
-    } else if (gossip_copies_.size() < limits::user_broadcasts_max) {
-      gossip_copies_.push(std::move(copy));
-    } else {
-      context_.drop_overload(now);
-    }
+    const GossipCopy copy{{message.payload.begin(), message.payload.end()},
+                          message.deadline,
+                          message.accepted,
+                          std::move(id)};
+    if (message.sink != nullptr) message.sink->add_copy(now, copy, message.tag);
   }
 }
 

@@ -15,7 +15,6 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/fifo.h"
 #include "swim/gossip/announced_names.h"
 #include "swim/gossip/broadcast_log.h"
 #include "swim/gossip/dissemination.h"
@@ -56,7 +55,6 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   }
   void begin_draining(TimePoint refuse_from);
   void end_draining();
-  [[nodiscard]] std::optional<GossipCopy> poll_gossip_copy() { return gossip_copies_.pop(); }
 
   // --- Input
   void on_frame(TimePoint now, const Arrival& arrival, const wire::MulticastBytes& bytes);
@@ -139,7 +137,6 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   std::uint32_t drains_ = 0;
   Dissemination::Ticket first_copy_{};  // for members that seemed to lack multicast
   std::unique_ptr<Multicast> multicast_;
-  Fifo<GossipCopy, 0> gossip_copies_;
 };
 
 }  // namespace gossipod::swim

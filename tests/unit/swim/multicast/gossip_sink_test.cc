@@ -23,12 +23,10 @@ TEST(GossipSink, GetsEachOfItsMessagesOnceWithItsTag) {
   bench.hear_alive("b", 2, 1);
   ASSERT_TRUE(bench.node.multicast(bench.now, as_bytes("e"), {.sink = &events, .tag = 7}));
   ASSERT_TRUE(bench.node.multicast(bench.now, as_bytes("q"), {.sink = &queries, .tag = 8}));
-  ASSERT_TRUE(bench.node.multicast(bench.now, as_bytes("polled"), {}));
+  ASSERT_TRUE(bench.node.multicast(bench.now, as_bytes("without a sink"), {}));
   bench.live(5s, /*compares=*/false);
   EXPECT_EQ(events.copies, "e=7 ");
   EXPECT_EQ(queries.copies, "q=8 ");
-  EXPECT_EQ(as_text(bench.node.poll_gossip_copy().value_or(GossipCopy{}).payload), "polled");
-  EXPECT_FALSE(bench.node.poll_gossip_copy());
 }
 
 }  // namespace
