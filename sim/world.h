@@ -44,7 +44,7 @@ struct WorldOptions {
   // Invariants of one member in so many of its turns are checked in full; the cheap ones always.
   std::uint32_t check_every = 16;
   bool measures_silence = false;  // see Heard::silence
-  // True if member i knows no packet connections, like memberlist and older releases.
+  // True if member i knows no packet connections, like memberlist.
   std::function<bool(std::size_t)> lacks_framing{};
   std::size_t connections_max = limits::packet_connections_max;  // of each member
 };

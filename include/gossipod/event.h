@@ -57,7 +57,7 @@ struct Event {
   std::uint64_t missed = 0;  // missed: the number of messages
   StateChanged state;        // state_changed
   // message: the member that sent it; for a broadcast its origin, not a relay. It can be empty if
-  // the message comes from memberlist or an older release: see docs/cpp.md.
+  // the message comes from memberlist: see docs/cpp.md.
   std::string sender_name{};
 };
 [[nodiscard]] GOSSIPOD_EXPORT const char* to_string(Event::Kind kind);

@@ -14,7 +14,7 @@ enum class Path : std::uint8_t { local, gossip, push_pull, multicast };
 
 struct Copy {
   Path path = Path::gossip;
-  std::optional<AgeTrailer> age{};  // Serf and older releases give none, except by multicast
+  std::optional<AgeTrailer> age{};  // Serf gives none
 
   [[nodiscard]] static Copy of(Path path, std::optional<TimePoint> sent_at) {
     return sent_at ? Copy{path, AgeTrailer{{*sent_at}}} : Copy{path};

@@ -1,7 +1,7 @@
-// HeldCopies: events and queries of multicast that Serf or an older release has forwarded. Their
-// age is stale, so multicast should decide whether they are new. But such a member may be the only
-// path from the sender. So a copy is held while its sender is asked, and counts as a message
-// without an age if there is no answer.
+// HeldCopies: events and queries of multicast that Serf has forwarded. Their age is stale, so
+// multicast should decide whether they are new. But such a member may be the only path from the
+// sender. So a copy is held while its sender is asked, and counts as a message without an age if
+// there is no answer.
 #pragma once
 
 #include <gossipod/limits.h>

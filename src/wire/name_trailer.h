@@ -1,5 +1,5 @@
-// The name trailer follows the last part of a compound message, where memberlist and older releases
-// do not read. It names the sender of the user messages in that compound. A compound without parts
+// The name trailer follows the last part of a compound message, where memberlist does not read.
+// It names the sender of the user messages in that compound. A compound without parts
 // is an announcement, which carries a name that did not fit beside its message. That message has a
 // short trailer, which consists of the tag alone.
 #pragma once

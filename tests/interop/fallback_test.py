@@ -1,10 +1,10 @@
 """The fallback to TCP, in clusters with members that lack it.
 
-  fallback_test.py --command gossipod --peer peer --serf serf [--older gossipod]
+  fallback_test.py --command gossipod --peer peer --serf serf
 
-Each member has a network namespace, and receives no datagrams for a while. Two members of this
-release must keep their broadcasts. The third is memberlist, Serf or, with --older, the command of
-an earlier release. It must receive nothing that it does not understand.
+Each member has a network namespace, and receives no datagrams for a while. Two gossipod members
+must keep their broadcasts. The third is memberlist or Serf. It must receive nothing that it does
+not understand.
 """
 
 import argparse
@@ -31,7 +31,7 @@ def stats(node):
 
 class BlockedUdp(unittest.TestCase):
     command = None
-    other = None  # "memberlist", "serf" or "older"
+    other = None  # "memberlist" or "serf"
     program = None
     place = None
     options = {}
@@ -49,7 +49,7 @@ class BlockedUdp(unittest.TestCase):
 
     def start_other(self):
         if self.other != "serf":
-            return self.start(2, "other", [self.program, *["node"] * (self.other == "older")])
+            return self.start(2, "other", [self.program])
         return self.enterContext(contextlib.closing(Agent(
             self.program, "other", self.options.get("key"), self.address(2),
             prefix=self.network.inside(2))))
@@ -92,14 +92,13 @@ def main():
     parser = argparse.ArgumentParser(description=__doc__)
     for name in ("command", "peer", "serf"):
         parser.add_argument(f"--{name}", required=True, type=story.executable)
-    parser.add_argument("--older", type=story.executable)
     parser.add_argument("--only")
     arguments = parser.parse_args()
     sandbox.enter()
     BlockedUdp.command = arguments.command
-    programs = {"memberlist": arguments.peer, "serf": arguments.serf, "older": arguments.older}
+    programs = {"memberlist": arguments.peer, "serf": arguments.serf}
     variants = {f"{other}_{suffix}": {"other": other, "program": program, "options": options}
-                for other, program in programs.items() if program
+                for other, program in programs.items()
                 for suffix, options in (("plaintext", {}), ("encrypted", {"key": story.KEY}))}
     for place, variant in enumerate(variants.values()):
         variant["place"] = place

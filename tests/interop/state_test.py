@@ -1,10 +1,9 @@
 """Replicated state in clusters with members that lack the feature.
 
-  state_test.py --member state_member --peer peer --serf serf [--older gossipod]
+  state_test.py --member state_member --peer peer --serf serf
 
-State must replicate between the members that have it. The others are memberlist, Serf, gossipod
-with state off and, with --older, the command of an earlier release. They must log no warnings or
-errors, and receive no user messages.
+State must replicate between the members that have it. The others are memberlist, Serf and gossipod
+with state off. They must log no warnings or errors, and receive no user messages.
 """
 
 import argparse
@@ -29,7 +28,7 @@ def large_value(seed):
 
 class MixedCluster(unittest.TestCase):
     member = None  # the path of state_member
-    other = None  # "memberlist", "serf", "off" or "older"
+    other = None  # "memberlist", "serf" or "off"
     program = None  # the path of that implementation
     key = None
     options = {}  # story.variants() reads it
@@ -48,9 +47,8 @@ class MixedCluster(unittest.TestCase):
             return self.start_ours(name, "off", addr)
         if self.other == "serf":
             return self.keep(Agent(self.program, name, self.key, addr))
-        argv = [self.program] + (["node"] if self.other == "older" else [])
         options = {"key": self.key} if self.key else {}
-        kind = story.Kind(argv, labels=False)
+        kind = story.Kind([self.program], labels=False)
         return self.keep(kind.start(name, bind=addr or story.LOOPBACK, **options))
 
     def join(self, joiner, seed):
@@ -151,13 +149,10 @@ def main():
     parser.add_argument("--member", required=True, type=story.executable)
     parser.add_argument("--peer", required=True, type=story.executable)
     parser.add_argument("--serf", required=True, type=story.executable)
-    parser.add_argument("--older", type=story.executable)
     parser.add_argument("--only")
     arguments = parser.parse_args()
     MixedCluster.member = arguments.member
     programs = {"memberlist": arguments.peer, "serf": arguments.serf, "off": arguments.member}
-    if arguments.older:
-        programs["older"] = arguments.older
     variants = {f"{other}_{suffix}": {"other": other, "program": program, "key": key}
                 for other, program in programs.items()
                 for suffix, key in (("plaintext", None), ("encrypted", story.KEY))}

@@ -28,7 +28,7 @@ class Delivery : public testing::Test {
     senders.clear();
   }
 
-  // As among older releases, a member without UDP gets no packets.
+  // A member without UDP gets no packets.
   void start_without_fallback(std::size_t members) {
     start({.members = members, .lacks_framing = [](std::size_t) { return true; }});
   }

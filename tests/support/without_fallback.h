@@ -1,4 +1,4 @@
-// For tests about a member that only TCP pings and streams reach, as with an older release.
+// For tests about a member that only TCP pings and streams reach.
 #pragma once
 
 #include <gossipod/loop.h>

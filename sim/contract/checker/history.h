@@ -53,7 +53,6 @@ struct Settings {
   bool serf = false;
   bool multicast = true;
   bool foreign = false;
-  bool older = false;
   bool state = false;
   bool snapshot = false;
   bool polls = false;

@@ -41,13 +41,12 @@ void fields(Codec& io, Record& record, Details& details) {
       io.required("addr", settings.addr);
       io.optional("serf", settings.serf);
       io.optional("foreign", settings.foreign);
-      io.optional("older", settings.older);
       io.optional("multicast", settings.multicast, !settings.foreign);
       io.optional("state", settings.state);
       io.optional("snapshot", settings.snapshot);
       io.optional("polls", settings.polls);
       io.optional("datagrams", settings.datagrams, true);
-      io.optional("fallback", settings.fallback, !settings.foreign && !settings.older);
+      io.optional("fallback", settings.fallback, !settings.foreign);
       io.optional("state_bytes", settings.state_bytes, usual.state_bytes);
       io.optional("queue_bytes", settings.queue_bytes, usual.queue_bytes);
       io.optional("bandwidth", settings.bandwidth, usual.bandwidth);

@@ -28,9 +28,8 @@ Seconds transit(const Model& model, const Process& process, const Message& messa
          (relayed ? bounds::time_in_relay : 0);
 }
 
-// Exception 11: Serf and older releases pass messages on without an age. Such a broadcast counts as
-// new at a member without multicast. Such an event counts as new unless the first member with which
-// the process exchanges state knows it, and any member may be that.
+// Exception 11: Serf passes events on without an age. Such an event counts as new unless the first
+// member with which the process exchanges state knows it, and any member may be that.
 bool may_count_as_new(const Model& model, const Process& process, const Message& message,
                       Seconds delivered) {
   bool lacks_age = false;
@@ -38,10 +37,7 @@ bool may_count_as_new(const Model& model, const Process& process, const Message&
   const Seconds start = process.start->t;
   for (const Process& other : model.processes()) {
     if (&other == &process || !other.running.touches(message.call->t, delivered)) continue;
-    if (other.settings.older && message.call->kind == Kind::broadcast &&
-        !process.settings.multicast)
-      return true;
-    lacks_age = lacks_age || other.settings.older || other.settings.foreign;
+    lacks_age = lacks_age || other.settings.foreign;
     if (!other.running.touches(start, delivered)) continue;
     if (other.settings.foreign) {  // its deliveries are not recorded
       const Path& path = model.path(*message.sender, other);
@@ -54,11 +50,11 @@ bool may_count_as_new(const Model& model, const Process& process, const Message&
   return message.call->kind == Kind::event && lacks_age && is_unknown;
 }
 
-// Exception 11: Serf and older releases do not add their own pause to the age of a query.
+// Exception 11: Serf does not add its own pause to the age of a query.
 bool may_have_waited(const Model& model, const Message& message, Seconds delivered) {
   return message.call->kind == Kind::query &&
          std::ranges::any_of(model.processes(), [&](const Process& other) {
-           return (other.settings.older || other.settings.foreign) &&
+           return other.settings.foreign &&
                   (other.running - other.active).touches(message.call->t, delivered) &&
                   other.running.touches(delivered - bounds::delivery, delivered);
          });

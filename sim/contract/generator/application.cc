@@ -74,7 +74,7 @@ Config config_of(const Setup& setup) {
                        .with_accept_transports(setup.accepts_both ? "udp, tcp" : "")
                        .build();
   if (setup.advertised_host) config.advertise = Network::endpoint_of(*setup.advertised_host);
-  // It then declines packet connections but keeps its TCP pings, like an older release.
+  // It then declines packet connections but keeps its TCP pings.
   config.skip_inbound_label_check = !setup.fallback;
   if (setup.encrypted) config.keys = {std::vector<std::uint8_t>(16, 7)};
   return config;

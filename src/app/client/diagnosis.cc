@@ -23,7 +23,7 @@ std::string reach_text(const Report& test) {
   for (const Report& finding : test.at("findings"))
     text += escaped(finding.get<std::string>()) + "\n";
   const Report& members = test.at("members");
-  const Report not_asked = test.value("not_asked", Report::array());  // older agents omit it
+  const Report& not_asked = test.at("not_asked");
   std::vector<Row> table{{"ms", "from \\ to"}};
   for (const Report& name : members) {
     const std::string number = std::to_string(table.size());

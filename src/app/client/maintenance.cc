@@ -33,7 +33,7 @@ std::string maintenance_text(const Report& report) {
   };
   for (const Report& service : report.at("services")) add_service(service, "");
   for (const Report& drain : report.at("unmatched_drains")) add_service(drain, " (not defined)");
-  for (const Report& drain : report.value("tied_drains", Report::array())) {
+  for (const Report& drain : report.at("tied_drains")) {
     const Report& node = drain.at("node");
     const std::string owner = node.is_null() ? "tied members" : "member " + node.get<std::string>();
     drain.at("name").is_null() ? add(owner, drain.at("maintenance"))
@@ -43,9 +43,9 @@ std::string maintenance_text(const Report& report) {
 }
 
 int warn_about_members(const Report& report) {
-  for (const Report& member : report.value("members", Report::array())) {
+  for (const Report& member : report.at("members")) {
     const std::string name = escaped(member.at("node").get<std::string>());
-    if (!member.value("restored", true))
+    if (member.at("restored") == false)
       print_error(
           std::format("member '{}' is still in maintenance; it may be stopping, not responding, or "
                       "drained as a whole with its role",

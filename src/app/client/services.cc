@@ -19,7 +19,7 @@ std::string instances_text(const Report& report) {
   std::vector<Row> rows;
   for (const Report& each : report.at("services")) {
     rows.push_back({each.at("name"), each.at("node"), instance_address(each), each.at("health")});
-    const auto tags = each.value("tags", std::vector<std::string>{});  // older agents send none
+    const auto tags = each.at("tags").get<std::vector<std::string>>();
     if (!tags.empty()) rows.back().push_back(join(tags, ","));
   }
   return rows.empty() ? "" : columns(std::move(rows));

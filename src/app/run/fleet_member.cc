@@ -161,7 +161,7 @@ class FleetMember final : public RunMember {
     const auto on_silence = [this, agent](bool is_member) {
       const char* const problem =
           is_member ? " does not respond; the service is not advertised until it does. It must be "
-                      "a gossipod agent of release 0.11 or later"
+                      "a gossipod agent"
                     : " is not a member; the service is not advertised until it joins";
       context_.output.write(context_.presenter.failed("agent", quote(agent) + problem));
     };

@@ -133,7 +133,7 @@ Result<std::optional<FleetOptions>> FleetArguments::options(std::string_view met
                        keyring_file_.value_or(""),
                        agent_.value_or("")};
   if (agent_) options.tags.given[std::string{agent_tag}] = *agent_;
-  // Tags that earlier releases accepted must still fit.
+  // Without an agent, the tags take precedence over the mark of the role.
   if (!agent_ && !options.tags.check_size()) options.tags.role.clear();
   if (!options.tags.check_size()) {
     return Error{Errc::invalid_config, tags->empty() ? "--service" : "--tag",

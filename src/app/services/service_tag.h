@@ -10,9 +10,7 @@
 //   -                    the entry itself is no instance
 //   r                    the port is that of the role, so the reader's own port tag replaces it
 //
-// Earlier releases skip all four, so they never see an instance at the wrong address. A name that
-// has only other addresses gets the entry "NAME:0:s:-". Those releases never serve or scrape it,
-// and it stops them from serving a role of that name.
+// A name that has only other addresses gets the entry "NAME:0:s:-".
 #pragma once
 
 #include <gossipod/endpoint.h>

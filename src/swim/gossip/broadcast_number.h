@@ -1,10 +1,9 @@
 // A broadcast's number, which members use for deduplication. It consists of a random 31-bit id and
 // a hash of the payload. The short wire mark carries only the id, and the receiver computes the
-// hash. The long mark, which the first release understands, carries the whole number. Both forms
-// identify the same broadcast, and two broadcasts collide with a probability of 2^-63.
+// hash. The long mark carries the whole number. Both forms identify the same broadcast, and two
+// broadcasts collide with a probability of 2^-63.
 //
-// The first release drew the whole number at random, so its broadcasts have no short mark.
-// Neither have the numbers of origin_names.h and gossip_number.h.
+// The numbers of origin_names.h and gossip_number.h have no short mark.
 #pragma once
 
 #include <gossipod/bytes.h>
@@ -45,7 +44,7 @@ namespace gossipod::swim {
   return id != 0 && id <= 0x7fff'ffffu && number == broadcast_number(id, payload);
 }
 
-// What a mark says besides the number. Older releases neither send nor forward it.
+// What a mark says besides the number.
 struct Provenance {
   std::optional<TimePoint> sent_at{};
   std::string message_id{};  // an encoded wire::MessageId, if the broadcast was also multicast

@@ -44,7 +44,7 @@ class History {
   // Returns the next member to query. An unanswered query is repeated a few times after `retry`.
   // Queries are spaced out if there are many.
   [[nodiscard]] IdentityRef poll_query(TimePoint now, Duration retry);
-  // `uptime` is nullopt for memberlist and for older releases.
+  // `uptime` is nullopt for memberlist.
   void on_answer(TimePoint now, std::string_view name, std::optional<Duration> uptime);
   [[nodiscard]] TimePoint next_deadline() const;
 

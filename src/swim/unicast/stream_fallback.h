@@ -1,8 +1,8 @@
 // StreamFallback: moves a member's packets to a TCP connection if datagrams do not reach it.
 //
-// It first asks with a TCP ping whether the member accepts such connections, because memberlist and
-// older releases would log an error for one. Then it sends a series of pings, because a path that
-// only loses some packets is better used with UDP. The link returns to UDP by itself.
+// It first asks with a TCP ping whether the member accepts such connections, because memberlist
+// would log an error for one. Then it sends a series of pings, because a path that only loses some
+// packets is better used with UDP. The link returns to UDP by itself.
 //
 // Threads: not thread-safe. Allocates only while a member is in doubt.
 #pragma once

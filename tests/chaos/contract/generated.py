@@ -78,7 +78,7 @@ class Plan:
         chance = self.random.random
         ours, foreign = KINDS[seed % len(KINDS)]
         if self._network in ("tcp", "tls"):
-            foreign, has_other_build = None, False  # they have only UDP
+            foreign = None  # it has only UDP
         self._serf = "serf" in ours
         self._members = []
         for host in range(self.hosts):

@@ -1,5 +1,5 @@
 // A library member that records its calls and events in the format of sim/contract/README.md.
-// It uses only the API of commit 9bde24b1, so that it also links with that release.
+// It uses only the API of commit a8b6a2af, so that it also links with that release.
 //
 //   contract_member NAME IP:PORT OPTIONS
 //

@@ -75,8 +75,6 @@ class Testbed:
             "memberlist": (MemberlistMember, options.peer, {"foreign": True}),
             "serf_agent": (SerfAgent, options.serf, {"foreign": True, "serf": True}),
         }[kind]
-        if other_build:
-            implied.update(multicast=False, older=True)  # the contract does not cover it
         self._kinds[host] = (kind, other_build, settings)
         self._runs[host] += 1
         member = member_class(self.history, self.network, host, self._runs[host], str(program),

@@ -156,7 +156,7 @@ TEST_F(SerfKeys, AClusterThatMergesAfterARotationDoesNotReplayIt) {
   }
 }
 
-// Serf and older releases also gossip the changes that later ones have reversed.
+// Serf also gossips the changes that later ones have reversed.
 TEST_F(SerfKeys, ChangesHaveTheSameResultInEveryOrder) {
   const std::vector<std::pair<const char*, int>> changes{
       {"_serf_install-key", 1}, {"_serf_use-key", 1}, {"_serf_remove-key", 0},

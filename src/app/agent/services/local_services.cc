@@ -150,7 +150,7 @@ void LocalServices::advertise(SerfAsync::Done<void> done) {
   services.reserve(instances_.size());
   for (const auto& instance : instances_)
     services.push_back(instance->definition.advertised(health_of(*instance)));
-  // Files often repeat the host's own address. Without it, earlier releases list the service too.
+  // Files often repeat the host's own address, which would waste room in the tag.
   clear_own_address(services, node_.node().local_endpoint());
   tags_.set_services(current_services_tag(std::move(services), maintenance()),
                      longest_services_tag(definitions_, maintenance()), std::move(done));

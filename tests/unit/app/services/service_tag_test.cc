@@ -47,16 +47,6 @@ TEST(ServiceTag, GoldenTextWithARole) {
   EXPECT_EQ(services_of(tags, {.port = "p"}).services.back().port, 2);
 }
 
-// Commit 9bde24b1 reads three fields per entry, and ignores the tag if a name and port repeat.
-std::vector<Service> read_as_released(std::string_view text) {
-  std::string known;
-  while (!text.empty()) {
-    std::string_view entry = take_until(text, ';');
-    for (const char* end : {":", ":", ";"}) known.append(take_until(entry, ':')).append(end);
-  }
-  return decode_services(known).value_or(ServiceList{}).services;
-}
-
 std::vector<Service> random_services(unsigned seed) {
   std::mt19937 random{seed};
   std::vector<Service> services;
@@ -83,22 +73,6 @@ TEST(ServiceTag, EveryListRoundTripsAtALengthThatIgnoresHealth) {
         << text;
     for (Service& service : list.services) service.health = passing;
     ASSERT_EQ(encode_services(list).size(), text.size());
-  }
-}
-
-TEST(ServiceTag, EarlierReleasesSeeEveryNameButOnlyInstancesAtTheMembersAddress) {
-  for (unsigned seed = 0; seed < 500; ++seed) {
-    const ServiceList list{random_services(seed)};
-    std::vector<Service> expected;
-    for (const Service& each : list.services) {
-      if (each.address.empty()) expected.push_back({each.name, each.port, each.health});
-    }
-    // Without the name, they would serve a role of that name as passing.
-    for (const Service& each : list.services) {
-      if (std::ranges::count(expected, each.name, &Service::name) == 0)
-        expected.push_back({each.name, 0, starting});
-    }
-    ASSERT_EQ(read_as_released(encode_services(list)), expected) << encode_services(list);
   }
 }
 
