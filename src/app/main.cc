@@ -3,6 +3,7 @@
 //
 // Exit codes: 0 all is well, 1 it could not be done, 2 the command line makes no sense.
 // Of `run`: the service's. Of `agent` and its clients: Serf's.
+#include <gossipod/version.h>
 #include <sys/auxv.h>
 #include <sys/random.h>
 #include <sys/stat.h>
@@ -30,7 +31,7 @@
 #include "app/node/node_options.h"
 #include "app/node/node_start.h"
 #include "app/options/flag_hint.h"
-#include "app/options/help_text.h"
+#include "app/options/help_page.h"
 #include "app/options/key_sources.h"
 #include "app/os/orphan_reaper.h"
 #include "app/os/output.h"
@@ -38,7 +39,6 @@
 #include "app/run/run_command.h"
 #include "app/run/run_options.h"
 #include "app/text/text.h"
-#include "app/version.h"
 #include "base/key_text.h"
 
 namespace {
@@ -47,6 +47,10 @@ using namespace gossipod::app;
 using Words = std::vector<std::string>;
 
 constexpr int usage_error = 2;
+// CMake defines the transports and the libraries.
+constexpr const char* version_text =
+    "gossipod " GOSSIPOD_VERSION_TEXT "\ntransports: " GOSSIPOD_TRANSPORTS
+    "\nlibraries: " GOSSIPOD_LIBRARIES;
 
 int refuse(const std::string& why) {
   // Escaped: what was typed may be part of it, and it is to be one line.
@@ -112,6 +116,31 @@ std::string flag_hint(const CLI::App& command, const Words& words) {
   return {};
 }
 
+// CLI11's own layout differs between its versions, and the man page and the completions are
+// generated from this text. `command` is the path to `app`, such as "gossipod node".
+std::string help_text(const CLI::App* app, const std::string& command, CLI::AppFormatMode) {
+  const auto subcommands = app->get_subcommands({});
+  std::vector<HelpRow> rows;
+  rows.reserve(subcommands.size());
+  for (const CLI::App* subcommand : subcommands)
+    rows.push_back(
+        {subcommand->get_group(), subcommand->get_name(), subcommand->get_description()});
+  for (const CLI::Option* option : app->get_options()) {
+    if (option == app->get_help_ptr()) continue;
+    std::string term = "--" + option->get_lnames().front();
+    if (option->get_items_expected_max() > 0) term += " " + option->get_type_name();
+    std::string text = with_default(option->get_description(), option->get_default_str());
+    if (option->get_required()) text += " (required)";
+    rows.push_back({option->get_group(), term, text});
+  }
+  rows.push_back({"Help", "--help", "Print this help"});
+  const std::string usage =
+      command + (subcommands.empty() ? " [options]" : " SUBCOMMAND [options]");
+  const std::string& footer = app->get_footer();
+  return help_page(usage, app->get_description() + "." + (footer.empty() ? "" : "\n" + footer),
+                   rows);
+}
+
 // What to run. The parser and the arguments, which may hold keys, are destroyed by then.
 using Action = std::variant<int, NodeOptions, RunOptions, DemoOptions>;  // int: the exit code
 
@@ -120,7 +149,7 @@ Action parse(Words words) {
                "gossipod"};
   app.formatter_fn(help_text);
   app.option_defaults()->group(gossipod::options::group::common);
-  app.set_version_flag("--version", version_text(), "Print the version and the build options");
+  app.set_version_flag("--version", version_text, "Print the version and the build options");
   app.require_subcommand(0, 1);
   app.group("Subcommands");  // inherited; the default differs between CLI11 versions
 

@@ -1,9 +1,12 @@
-// Commands that send one request to the agent: event, force-leave, join, leave, tags.
+// Commands that send one request to the agent: event, force-leave, join, leave, reload, tags.
 
 #include <algorithm>
 #include <format>
+#include <limits>
 
 #include "app/client/invocation.h"
+#include "app/net/reload_request.h"
+#include "base/value_text.h"
 
 namespace gossipod::app::client {
 
@@ -70,6 +73,18 @@ int run_leave(Invocation& invocation) {
   }
   if (!invocation.call(rpc::LeaveRequest{}, "Error leaving")) return 1;
   print_line("Graceful leave complete");
+  return 0;
+}
+
+int run_reload(Invocation& invocation) {
+  if (const auto code = invocation.parse_own_flags()) return *code;
+  const auto& arguments = invocation.arguments();
+  const auto pid = arguments.size() == 1 ? parse_integer(arguments.front()).value_or(0) : 0;
+  if (pid <= 0 || pid > std::numeric_limits<pid_t>::max())
+    return invocation.usage_error("Give the agent's process id");
+  if (const auto reloaded = request_reload(static_cast<pid_t>(pid)); !reloaded)
+    return fail("Error reloading", reloaded.error());
+  print_line("Configuration reloaded");
   return 0;
 }
 

@@ -1,2 +1,2 @@
 gossipod_app_sources(commands
-  COLD flag_hint.cc flags.cc front_ends.cc help_page.cc help_text.cc key_sources.cc)
+  COLD flag_hint.cc flags.cc front_ends.cc help_page.cc key_sources.cc)

@@ -25,6 +25,7 @@
 
 #include <gossipod/limits.h>
 #include <gossipod/loop.h>
+#include <gossipod/state.h>
 #include <gossipod/time.h>
 
 #include <algorithm>
@@ -43,7 +44,6 @@
 #include <vector>
 
 #include "cluster/pending.h"
-#include "cluster/state/merge_changes.h"
 #include "runtime/posix/ready_flag.h"
 
 namespace gossipod::cluster {
@@ -113,15 +113,23 @@ class EventChannel {
     StateChanged& change = Policy::change_of(item);
     if (const auto found = changes_.find(change.member); found != changes_.end()) {
       StateChanged* const waiting = found->second;
-      const Merged merged = merge_changes(*waiting, std::move(change), changes_.size());
-      if (merged == Merged::in_place) return;
+      const bool keeps_place = waiting->after.has_value() == change.after.has_value();
+      waiting->after = std::move(change.after);
+      if (keeps_place) return;
+      // A map that came and went is still reported, because the application may have read it. The
+      // limit is for applications that never fetch events, while members come and go under new
+      // names.
+      constexpr std::size_t members_reported_max = 16'384;
+      const bool is_reported =
+          waiting->before || waiting->after || changes_.size() <= members_reported_max;
+      // The event moves behind the join, leave or death that made the map appear or disappear.
       const auto older = std::find_if(items_.rbegin(), items_.rend(), [&](Item& other) {
         return Policy::role(other) == Role::state && &Policy::change_of(other) == waiting;
       });
       discount(*older);
       change = std::move(*waiting);
       items_.erase(std::next(older).base());
-      if (merged == Merged::nothing) return show_readiness();
+      if (!is_reported) return show_readiness();
     }
     changes_.emplace(change.member, &change);
     append(std::move(item));

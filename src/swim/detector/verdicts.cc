@@ -96,7 +96,10 @@ void Verdicts::on_heard(TimePoint now, MemberIndex member) {
   if (!config.private_checks) return;
   Duration memory = suspicion_low(config, table_.size());
   if (config.witness_timeout > Duration{0}) memory = std::min(memory, config.witness_timeout);
-  senders_.add(now, member, memory + observed_.round_trip_to(table_[member].identity->name()));
+  memory += observed_.round_trip_to(table_[member].identity->name());
+  std::erase_if(senders_,
+                [&](const Sender& one) { return one.member == member || one.heard_until <= now; });
+  senders_.push_back({member, now + memory});
 }
 
 void Verdicts::expire_suspicions(TimePoint now) {
@@ -107,9 +110,9 @@ void Verdicts::expire_suspicions(TimePoint now) {
     // If no other member has trouble with it, the fault is local and there is no limit.
     const TimePoint limit =
         table_[*member].local ? never : outcome.start + claims_.usual_course(now, *member).high;
-    const TimePoint extended = std::min(senders_.heard_until(*member), limit);
-    if (extended > now) {
-      suspicions_.postpone(slot, extended);
+    const auto sender = std::ranges::find(senders_, *member, &Sender::member);
+    if (sender != senders_.end() && std::min(sender->heard_until, limit) > now) {
+      suspicions_.postpone(slot, std::min(sender->heard_until, limit));
       continue;
     }
     if (outcome.confirmations < outcome.wanted) {

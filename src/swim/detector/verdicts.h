@@ -5,8 +5,8 @@
 #pragma once
 
 #include <optional>
+#include <vector>
 #include "swim/claims/claims.h"
-#include "swim/detector/recent_senders.h"
 
 namespace gossipod::swim {
 
@@ -35,7 +35,7 @@ struct VerdictsParts {
 
 class Verdicts : private VerdictsParts {
  public:
-  explicit Verdicts(const VerdictsParts& parts) : VerdictsParts{parts} {}
+  explicit Verdicts(const VerdictsParts& parts) : VerdictsParts{parts} { senders_.reserve(1); }
 
   void suspect(TimePoint now, MemberIndex member, const Finding& finding);
   // Ends a suspicion of ours early. Without a witness the death is not gossiped.
@@ -51,9 +51,15 @@ class Verdicts : private VerdictsParts {
   void expire_suspicions(TimePoint now);
 
  private:
+  // A packet is no proof that its sender can be reached, so it only postpones the verdict.
+  struct Sender {
+    MemberIndex member;
+    TimePoint heard_until;
+  };
+
   void confirm(TimePoint now, MemberIndex member, const Finding& finding);
 
-  RecentSenders senders_;
+  std::vector<Sender> senders_;  // one for each member that on_heard() has reported recently
 };
 
 }  // namespace gossipod::swim
