@@ -25,7 +25,7 @@ if(GOSSIPOD_TESTS)
   gossipod_need(GTest libgtest-dev "Without tests: -DGOSSIPOD_TESTS=OFF")
   gossipod_need(Python3 python3 "Without tests: -DGOSSIPOD_TESTS=OFF" 3.15)
   # Some tests need packages from PyPI. They use this interpreter and depend on this target.
-  set(GOSSIPOD_SYSTEM_PYTHON ${PROJECT_SOURCE_DIR}/build/python/venv/bin/python)
+  set(GOSSIPOD_VENV_PYTHON ${PROJECT_SOURCE_DIR}/build/python/venv/bin/python)
   add_custom_target(gossipod_venv COMMAND ${PROJECT_SOURCE_DIR}/python/venv.sh >/dev/null)
 endif()
 find_package(Threads REQUIRED)

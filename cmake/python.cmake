@@ -11,7 +11,7 @@ if(GOSSIPOD_PYTHON)
   find_package(Python3 3.15 REQUIRED COMPONENTS Interpreter)
   set(python ${Python3_EXECUTABLE})
 else()
-  set(python ${GOSSIPOD_SYSTEM_PYTHON})
+  set(python ${GOSSIPOD_VENV_PYTHON})
 endif()
 
 set(sources ${PROJECT_SOURCE_DIR}/python)

@@ -75,7 +75,7 @@ if(GOSSIPOD_COMMAND)
     block()
       string(APPEND with_support :${PROJECT_BINARY_DIR}/python)
       gossipod_interop_test(interop_fleet fleet_test.py
-        --command ${command} --serf "${GOSSIPOD_SERF}" --python ${GOSSIPOD_SYSTEM_PYTHON}
+        --command ${command} --serf "${GOSSIPOD_SERF}" --python ${GOSSIPOD_VENV_PYTHON}
         --cpp $<TARGET_FILE:example_fleet_member_cpp> --c $<TARGET_FILE:example_fleet_member>)
     endblock()
     add_dependencies(tests_interop example_fleet_member example_fleet_member_cpp gossipod_python)

@@ -2,7 +2,7 @@
 if(NOT GOSSIPOD_COMMAND OR NOT GOSSIPOD_WITH_CARES)
   return()
 endif()
-set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has PyYAML
+set(Python3_EXECUTABLE ${GOSSIPOD_VENV_PYTHON})  # has PyYAML
 add_dependencies(tests_interop gossipod_venv)
 add_dependencies(tests_packages gossipod_venv)
 

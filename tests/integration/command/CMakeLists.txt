@@ -22,7 +22,7 @@ gossipod_python_test(interop_reference_examples interop reference_examples_test.
 gossipod_agent_test(interop_hosts interop hosts_test.py)
 if(NOT GOSSIPOD_SANITIZE)
   set_property(TEST interop_hosts APPEND PROPERTY ENVIRONMENT
-    GOSSIPOD_PYTHON=${GOSSIPOD_SYSTEM_PYTHON}
+    GOSSIPOD_PYTHON=${GOSSIPOD_VENV_PYTHON}
     GOSSIPOD_PYTHON_PACKAGE=${PROJECT_BINARY_DIR}/python)
   add_dependencies(tests_interop gossipod_python)
 endif()

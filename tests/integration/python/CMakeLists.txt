@@ -6,7 +6,7 @@ endif()
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 
 # A quick smoke test of the package that cmake/python.cmake lays out.
-add_test(NAME integration_python COMMAND ${GOSSIPOD_SYSTEM_PYTHON} -B ${here}/smoke_test.py)
+add_test(NAME integration_python COMMAND ${GOSSIPOD_VENV_PYTHON} -B ${here}/smoke_test.py)
 set_tests_properties(integration_python PROPERTIES LABELS integration TIMEOUT 60
   ENVIRONMENT PYTHONPATH=${PROJECT_BINARY_DIR}/python)
 add_dependencies(tests_integration gossipod_python)

@@ -2,7 +2,7 @@
 if(NOT GOSSIPOD_COMMAND)
   return()
 endif()
-set(Python3_EXECUTABLE ${GOSSIPOD_SYSTEM_PYTHON})  # has Selenium
+set(Python3_EXECUTABLE ${GOSSIPOD_VENV_PYTHON})  # has Selenium
 add_dependencies(tests_interop gossipod_venv)
 
 gossipod_agent_test(interop_page interop page_test.py --screenshots ${CMAKE_CURRENT_BINARY_DIR})
