@@ -1,12 +1,10 @@
 set(sources
-  entropy.cc fork_mark.cc
   framed/connection_pool.cc framed/eviction.cc framed/framed_link.cc framed/packet_connection.cc
-  posix/arrival_stamps.cc posix/batches.cc posix/file_attributes.cc posix/fork_guard.cc
-  posix/keyring_file.cc posix/netlink_routes.cc posix/new_socket.cc posix/plain_routes.cc
-  posix/random_bytes.cc posix/read_file.cc posix/ready_flag.cc posix/replace_file.cc
-  posix/segments.cc posix/sleep_time.cc posix/tcp_keepalive.cc posix/wipe_on_fork.cc
-  sockets/address.cc sockets/arrival_time.cc sockets/driven_sink.cc sockets/lingerers.cc
-  sockets/datagrams.cc sockets/routes.cc
+  posix/arrival_stamps.cc posix/batches.cc posix/entropy.cc posix/file_attributes.cc
+  posix/fork_guard.cc posix/fork_mark.cc posix/keyring_file.cc posix/netlink_routes.cc
+  posix/new_socket.cc posix/plain_routes.cc posix/read_file.cc posix/ready_flag.cc
+  posix/replace_file.cc posix/segments.cc posix/sleep_time.cc sockets/address.cc
+  sockets/arrival_time.cc sockets/datagrams.cc sockets/lingerers.cc sockets/routes.cc
   sockets/socket_link.cc sockets/socket_loop.cc sockets/socket_stream.cc sockets/sockets.cc
   reactor/reactor_link.cc reactor/reactor_loop.cc reactor/reactor_stream.cc
   virtual/network_conditions.cc virtual/virtual_flow.cc virtual/virtual_link.cc
@@ -20,7 +18,7 @@ if(GOSSIPOD_WITH_IO_URING)
   list(APPEND sources
     io_uring/buffer_pool.cc io_uring/received.cc io_uring/ring.cc io_uring/ring_link.cc
     io_uring/ring_loop.cc io_uring/ring_poll.cc io_uring/ring_stream.cc io_uring/ring_user.cc
-    io_uring/send_slots.cc io_uring/uring_loop.cc io_uring/wake_up.cc)
+    io_uring/send_slots.cc io_uring/uring_loop.cc)
   list(APPEND links PkgConfig::liburing)
 endif()
 if(GOSSIPOD_WITH_CARES)

@@ -53,11 +53,10 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
             initial_services_tag(settings.services, maintenance)},
       services_{io, log, node, drain_inbox, settings, tags_, maintenance_file, maintenance},
       joiner_{io, node, log, settings},
-      unit_{io, settings.systemd_join_wait},
+      unit_{io, node, settings.systemd_join_wait},
       mdns_{io, node, joiner_, log},
       telemetry_{io, [this] { return readings(); }},
       scripts_{io, log, script_hooks()},
-      watchdog_{io, node},
       pending_signals_{io, fcntl(signals_.descriptor(), F_DUPFD_CLOEXEC, 0)},
       events_{io, fcntl(node.event_descriptor(), F_DUPFD_CLOEXEC, 0)},
       drain_timer_{io},
@@ -105,7 +104,7 @@ Result<void> Agent::start_log() {
   const auto opened = settings_.enable_syslog ? open_syslog(settings_) : Log::Listener{};
   if (!opened) return opened.error();
   log_output_ = log_.subscribe(Log::Level::trace, [this, syslog = *opened](const Log::Line& line) {
-    if (line.level < reloader_.log_level()) return;
+    if (line.level < log_level_) return;
     console_.log(line);
     if (syslog) syslog(line);
   });
@@ -307,13 +306,29 @@ Result<void> Agent::reload() {
   console_.say("Reloading configuration...");
   unit_.on_reloading();
   const auto fresh = reload_settings(command_line_, settings_, setup_);
-  Result<void> applied = fresh ? reloader_.apply(*fresh) : fresh.error();
+  Result<void> applied = fresh ? apply(*fresh) : fresh.error();
   if (!applied) {
     for (const std::string& line : problem_lines(applied.error())) console_.error(line);
     console_.error("Failed to reload configs");
   }
   unit_.on_reloaded(applied.has_value());
   return applied;
+}
+
+// Changes nothing if it fails.
+Result<void> Agent::apply(const Settings& fresh) {
+  // Tags and services change together, because either may need the room that the other gives up.
+  const StoredTags next = tags_.reconfigured(fresh.tags);
+  auto accepted =
+      check_services_fit(fresh.services, services_.maintenance(), next.tags, tags_.protocol());
+  if (accepted && next.configured != tags_.configured())
+    accepted = tags_.store(next, longest_services_tag(fresh.services, services_.maintenance()));
+  if (!accepted) return accepted;
+  for (const std::string& note : fresh.notes) console_.warn(note);
+  log_level_ = *parse_level(fresh.log_level);
+  scripts_.configure(fresh);
+  services_.configure(fresh.services);  // also gossips the tags
+  return {};
 }
 
 // --- Shutdown

@@ -19,13 +19,11 @@
 #include "app/agent/log/fact_log.h"
 #include "app/agent/log/telemetry.h"
 #include "app/agent/mdns/discovery.h"
-#include "app/agent/reloader.h"
 #include "app/agent/rpc/server.h"
 #include "app/agent/scripts/scripts.h"
 #include "app/agent/services/local_services.h"
 #include "app/agent/tag_keeper.h"
 #include "app/agent/unit_status.h"
-#include "app/agent/watchdog.h"
 #include "app/os/signals.h"
 
 namespace gossipod::app::agent {
@@ -66,6 +64,7 @@ class Agent {
   void on_signal(const signalfd_siginfo& signal);
   void on_stop_signal(bool graceful);
   Result<void> reload();
+  Result<void> apply(const Settings& fresh);
 
   void begin_stopping();
   void leave_cluster(bool for_restart, SerfAsync::Done<void> done);
@@ -85,6 +84,7 @@ class Agent {
   ServiceDiscovery& discovery_;
 
   Phase phase_ = Phase::running;
+  Log::Level log_level_ = *parse_level(settings_.log_level);
   bool log_released_ = false;
   int exit_code_ = 0;
   StopRequests stop_requests_;
@@ -97,8 +97,6 @@ class Agent {
   MdnsDiscovery mdns_;
   Telemetry telemetry_;
   Scripts scripts_;
-  Reloader reloader_{settings_, console_, tags_, services_, scripts_};
-  Watchdog watchdog_;
   Signals signals_{Signals::Set::daemon};
   asio::posix::stream_descriptor pending_signals_;
   asio::posix::stream_descriptor events_;

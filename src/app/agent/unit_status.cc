@@ -1,5 +1,9 @@
 #include "app/agent/unit_status.h"
 
+#include <unistd.h>
+
+#include <algorithm>
+#include <cstdlib>
 #include <utility>
 
 #include "app/net/local_socket.h"
@@ -16,11 +20,24 @@ const char* status_line(const View& view) {
 
 }  // namespace
 
-UnitStatus::UnitStatus(asio::io_context& io, Duration join_wait) : timer_{io} {
+UnitStatus::UnitStatus(asio::io_context& io, const Serf& node, Duration join_wait)
+    : node_{node}, timer_{io}, watchdog_timer_{io} {
   call_after(timer_, join_wait, [this] {
     started_ = true;
     report();
   });
+  const char* time = std::getenv("WATCHDOG_USEC");
+  const char* pid = std::getenv("WATCHDOG_PID");
+  if (time == nullptr || (pid != nullptr && pid != std::to_string(getpid()))) return;
+  const std::chrono::microseconds half{std::strtoll(time, nullptr, 10) / 2};
+  if (half.count() > 0)
+    feed_watchdog(std::min<std::chrono::microseconds>(half, std::chrono::hours{1}));
+}
+
+void UnitStatus::feed_watchdog(Duration interval) {
+  // stats() waits for the protocol thread. A stopped node reports no members.
+  if (node_.stats().members > 0) notify_service_manager("WATCHDOG=1");
+  call_after(watchdog_timer_, interval, [this, interval] { feed_watchdog(interval); });
 }
 
 void UnitStatus::on_view(const View& view) {

@@ -13,7 +13,16 @@ namespace gossipod::app {
 
 class BackgroundJobs {
  public:
-  void run(std::function<void()> job);
+  void run(std::function<void()> job) {
+    const auto is_done = [](const std::future<void>& future, int seconds = 0) {
+      return future.wait_for(std::chrono::seconds{seconds}) == std::future_status::ready;
+    };
+    std::future<void> done = std::async(std::launch::async, std::move(job));
+    if (is_done(done, 1)) return;
+    const std::scoped_lock lock{mutex_};
+    std::erase_if(running_, is_done);
+    running_.push_back(std::move(done));
+  }
 
  private:
   std::mutex mutex_;

@@ -1,4 +1,4 @@
 gossipod_app_sources(run
-  agent_watch.cc fleet_member.cc fleet_tags.cc health_metadata.cc plain_member.cc port_watch.cc
-  run_command.cc run_member.cc signal_relay.cc unit_relay.cc
+  agent_watch.cc fleet_member.cc fleet_tags.cc plain_member.cc port_watch.cc
+  run_command.cc signal_relay.cc unit_relay.cc
   COLD fleet_options.cc run_options.cc)

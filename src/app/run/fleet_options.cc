@@ -6,7 +6,6 @@
 #include <utility>
 
 #include "app/options/cli.h"
-#include "app/options/optional_option.h"
 #include "app/services/run_protocol.h"
 #include "app/text/text.h"
 #include "base/text.h"

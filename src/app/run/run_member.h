@@ -24,8 +24,16 @@ struct RunContext {
   // The service owns stdout, so the output of `gossipod node` goes to stderr, and only on request.
   [[nodiscard]] bool is_verbose() const { return options.node.json || options.node.trace; }
   // Prints the reason of a failed check, followed by `consequence`.
-  void report_failure(const CheckResult& result, const std::string& consequence) const;
-  void report_pass(const std::string& consequence) const;
+  void report_failure(const CheckResult& result, const std::string& consequence) const {
+    const std::string reason = result.http_status != 0
+                                   ? "answered " + std::to_string(result.http_status)
+                                   : result.output.substr(0, result.output.find('\n'));
+    output.write(presenter.failed("check", reason + "; " + consequence));
+  }
+  void report_pass(const std::string& consequence) const {
+    // Verbose output shows the update event instead.
+    if (!is_verbose()) output.write("gossipod: check: " + consequence + "\n");
+  }
   void report_recovery() const { report_pass("the service is healthy again"); }
 };
 

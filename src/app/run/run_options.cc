@@ -10,7 +10,6 @@
 
 #include "app/checks/check.h"
 #include "app/options/cli.h"
-#include "app/options/optional_option.h"
 #include "app/run/health_metadata.h"
 #include "app/text/text.h"
 #include "app/text/words.h"
@@ -156,10 +155,10 @@ Result<RunOptions> RunArguments::options() const {
     return options;
   }
   const std::size_t length = options.node.config.metadata.size();
-  if (options.check && length > metadata_room()) {
+  if (options.check && length > metadata_room) {
     return option_error("--meta",
                         std::to_string(length) + " bytes; with a health check the limit is " +
-                            std::to_string(metadata_room()) + ", to leave room for the health tag");
+                            std::to_string(metadata_room) + ", to leave room for the health tag");
   }
   return options;
 }

@@ -23,7 +23,7 @@
 #include <vector>
 
 #include "cluster/loop/dispatcher.h"
-#include "runtime/fork_mark.h"
+#include "runtime/posix/fork_mark.h"
 #include "runtime/turn_buffers.h"
 
 namespace gossipod::cluster {

@@ -20,8 +20,8 @@
 #include <string>
 #include <thread>
 
-#include "runtime/fork_mark.h"
 #include "runtime/io_uring/ring_options.h"
+#include "runtime/posix/fork_mark.h"
 
 namespace gossipod::runtime {
 

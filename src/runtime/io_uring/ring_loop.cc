@@ -20,6 +20,30 @@ constexpr Duration wait_max = std::chrono::hours{1};
 
 }  // namespace
 
+// An eventfd that the ring reads, so that other threads can end its wait.
+class RingLoop::WakeUp final : public RingUser, public std::enable_shared_from_this<WakeUp> {
+ public:
+  WakeUp(RingLoop& loop, Fd descriptor) : RingUser{loop}, descriptor_{std::move(descriptor)} {}
+
+  // From any thread. It fails only on overflow, when the loop is about to wake anyway.
+  void wake() { ::eventfd_write(descriptor_.get(), 1); }
+  // Wakes the loop from its next wait on.
+  void listen() {
+    if (in_flight(0)) return;
+    io_uring_sqe* request = ring_loop().ring().entry();
+    if (request == nullptr) return;
+    io_uring_prep_read(request, descriptor_.get(), &calls_, sizeof calls_, 0);
+    launch(*request, 0);
+  }
+  void on_completion(unsigned, int, unsigned) override {}
+
+ private:
+  [[nodiscard]] std::shared_ptr<RingUser> itself() override { return shared_from_this(); }
+
+  Fd descriptor_;
+  std::uint64_t calls_ = 0;  // written by the kernel
+};
+
 Result<std::shared_ptr<RingLoop>> RingLoop::open(const RingOptions& options) {
   auto ring = Ring::open(options);
   if (!ring) return ring.error();

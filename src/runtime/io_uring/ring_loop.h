@@ -30,7 +30,6 @@
 #include "runtime/io_uring/ring_poll.h"
 #include "runtime/io_uring/ring_user.h"
 #include "runtime/io_uring/send_slots.h"
-#include "runtime/io_uring/wake_up.h"
 #include "runtime/sockets/fd.h"
 #include "runtime/sockets/socket_loop.h"
 
@@ -81,6 +80,8 @@ class RingLoop final : private Reactor, public SocketLoop {
   [[nodiscard]] std::uint64_t failures() const { return ring_->failures(); }
 
  private:
+  class WakeUp;
+
   Result<std::unique_ptr<Watch>> watch(int descriptor, Waiter& waiter) override;
   // The next deadline is looked up before each wait.
   void wake_at(std::chrono::steady_clock::time_point) override {}

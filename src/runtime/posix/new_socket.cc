@@ -1,5 +1,8 @@
 #include "runtime/posix/new_socket.h"
 
+#include <netinet/tcp.h>
+
+#include "runtime/keepalive.h"
 #include "runtime/posix/set_flags.h"
 #include "runtime/posix/system.h"
 
@@ -45,6 +48,24 @@ Fd accept_one(int listener, sockaddr_storage& from) {
 }
 
 #endif
+
+void enable_keepalive(int descriptor) {
+  const auto set = [descriptor](int level, int option, int value) {
+    ::setsockopt(descriptor, level, option, &value, sizeof value);
+  };
+#ifdef TCP_KEEPIDLE
+  set(IPPROTO_TCP, TCP_KEEPIDLE, keepalive_idle_seconds);
+#elif defined(TCP_KEEPALIVE)  // its name on macOS
+  set(IPPROTO_TCP, TCP_KEEPALIVE, keepalive_idle_seconds);
+#endif
+#ifdef TCP_KEEPINTVL
+  set(IPPROTO_TCP, TCP_KEEPINTVL, keepalive_interval_seconds);
+#endif
+#ifdef TCP_KEEPCNT
+  set(IPPROTO_TCP, TCP_KEEPCNT, keepalive_probes);
+#endif
+  set(SOL_SOCKET, SO_KEEPALIVE, 1);
+}
 
 void prefer_public_address(int descriptor) {
 #ifdef IPV6_ADDR_PREFERENCES

@@ -13,6 +13,9 @@ namespace gossipod::runtime {
 // Like accept(2). Sets errno on failure.
 [[nodiscard]] Fd accept_one(int listener, sockaddr_storage& from);
 
+// With the timing of runtime/keepalive.h. A system that lacks an option uses its own default.
+void enable_keepalive(int descriptor);
+
 // Prefers a stable IPv6 source address to a temporary one (RFC 5014).
 void prefer_public_address(int descriptor);
 

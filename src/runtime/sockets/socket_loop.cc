@@ -6,10 +6,39 @@
 #include <utility>
 
 #include "runtime/posix/sleep_time.h"
-#include "runtime/sockets/driven_sink.h"
 #include "runtime/sockets/foreign_watch.h"
 
 namespace gossipod::runtime {
+namespace {
+
+// A sink whose link belongs to another component: it gets only its turns from this loop.
+class DrivenSink final : public Turnable {
+ public:
+  DrivenSink(SocketLoop& loop, Sink& sink, std::uint32_t slot)
+      : loop_{&loop}, sink_{&sink}, slot_{slot} {}
+
+  void turn(TimePoint now) override {
+    if (sink_ == nullptr || loop_->forked()) return;
+    const auto self = shared_from_this();
+    sink_->on_turn(now, true);
+    if (loop_ != nullptr) loop_->schedule(*this);
+  }
+  void detach() override {
+    if (loop_ == nullptr) return;
+    std::exchange(loop_, nullptr)->forget(*this);
+    sink_ = nullptr;
+  }
+  [[nodiscard]] TimePoint due() const override { return sink_->next_deadline(); }
+  [[nodiscard]] Sink* sink() const override { return sink_; }
+  [[nodiscard]] std::uint32_t slot() const override { return slot_; }
+
+ private:
+  SocketLoop* loop_;  // null: detached
+  Sink* sink_;
+  std::uint32_t slot_;
+};
+
+}  // namespace
 
 using std::chrono::steady_clock;
 

@@ -24,7 +24,7 @@
 
 #include "base/slots.h"
 #include "runtime/deadline_heap.h"
-#include "runtime/fork_mark.h"
+#include "runtime/posix/fork_mark.h"
 #include "runtime/sockets/datagrams.h"
 #include "runtime/sockets/lingerers.h"
 #include "runtime/sockets/socket_link.h"

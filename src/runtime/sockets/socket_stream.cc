@@ -7,7 +7,7 @@
 #include <cerrno>
 #include <utility>
 
-#include "runtime/posix/tcp_keepalive.h"
+#include "runtime/posix/new_socket.h"
 #include "runtime/sockets/descriptors.h"
 #include "runtime/sockets/sockets.h"
 

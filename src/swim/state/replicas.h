@@ -15,9 +15,27 @@
 #include "swim/members/node_view.h"
 #include "swim/state/replica.h"
 #include "swim/state/retired_stamps.h"
-#include "swim/state/write_load.h"
 
 namespace gossipod::swim {
+
+// Whether the whole cluster writes often. If it does not, state traffic is not what
+// delays a node, and holding it back would not help.
+class WriteLoad {
+ public:
+  void add(TimePoint now, std::uint64_t writes) {
+    const auto counted = static_cast<Duration::rep>(std::min(writes, counted_max));
+    high_until_ = std::min(std::max(high_until_, now - burst) + counted * gap, now + memory);
+  }
+  [[nodiscard]] bool is_high(TimePoint now) const { return now < high_until_; }
+
+ private:
+  static constexpr Duration gap = std::chrono::milliseconds{20};
+  static constexpr Duration burst = std::chrono::seconds{2};
+  static constexpr Duration memory = std::chrono::seconds{10};
+  static constexpr std::uint64_t counted_max = 16;  // of those that arrive together
+
+  TimePoint high_until_ = TimePoint::min();
+};
 
 [[nodiscard]] inline Error state_has_ended() {
   return {Errc::left, {}, "this node has left the cluster"};

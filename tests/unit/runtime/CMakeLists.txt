@@ -23,13 +23,13 @@ foreach(way own plain)
   gossipod_test(unit_posix_${way}
     USES base
     SOURCES posix/posix_test.cc
-            ${runtime}/fork_mark.cc ${runtime}/sockets/address.cc ${runtime}/sockets/routes.cc
+            ${runtime}/sockets/address.cc ${runtime}/sockets/routes.cc
             ${runtime}/posix/arrival_stamps.cc ${runtime}/posix/batches.cc
             ${runtime}/posix/netlink_routes.cc ${runtime}/posix/new_socket.cc
-            ${runtime}/posix/plain_routes.cc ${runtime}/posix/random_bytes.cc
+            ${runtime}/posix/plain_routes.cc ${runtime}/posix/entropy.cc
             ${runtime}/posix/ready_flag.cc ${runtime}/posix/segments.cc
             ${runtime}/posix/sleep_time.cc
-            ${runtime}/posix/fork_guard.cc ${runtime}/posix/wipe_on_fork.cc
+            ${runtime}/posix/fork_guard.cc ${runtime}/posix/fork_mark.cc
     LABELS unit)
 endforeach()
 target_compile_definitions(unit_posix_plain PRIVATE GOSSIPOD_PLAIN_POSIX)

@@ -66,7 +66,7 @@ TEST(Health, TagIsAppendedToTheMetadata) {
   EXPECT_EQ(failing_metadata(""), "health=failing");
   EXPECT_EQ(failing_metadata("web"), "web health=failing");
   EXPECT_EQ(failing_metadata("role=web,zone=b"), "role=web,zone=b,health=failing");
-  EXPECT_EQ(failing_metadata(std::string(metadata_room(), 'm')).size(), limits::metadata_bytes_max);
+  EXPECT_EQ(failing_metadata(std::string(metadata_room, 'm')).size(), limits::metadata_bytes_max);
 }
 
 }  // namespace

@@ -95,7 +95,7 @@ TEST(RunOptions, Checks) {
 }
 
 TEST(RunOptions, TheOptionToBlameIsNamed) {
-  const std::string fits(metadata_room(), 'm');
+  const std::string fits(metadata_room, 'm');
   EXPECT_EQ(complaint({"--check=true", "--meta=" + fits}), "nothing");
   EXPECT_EQ(complaint({"--meta=" + std::string(512, 'm')}), "nothing");
   for (const auto& [words, blamed] : std::vector<std::pair<Words, std::string>>{

@@ -1,6 +1,7 @@
 // The contracts of the functions in runtime/posix, for both native and fallback implementations.
 #include <arpa/inet.h>
 #include <fcntl.h>
+#include <gossipod/entropy.h>
 #include <gtest/gtest.h>
 #include <netinet/in.h>
 #include <poll.h>
@@ -15,15 +16,13 @@
 #include <string>
 #include <vector>
 
-#include "runtime/fork_mark.h"
 #include "runtime/posix/arrival_stamps.h"
 #include "runtime/posix/batches.h"
+#include "runtime/posix/fork_mark.h"
 #include "runtime/posix/new_socket.h"
-#include "runtime/posix/random_bytes.h"
 #include "runtime/posix/ready_flag.h"
 #include "runtime/posix/sleep_time.h"
 #include "runtime/posix/system.h"
-#include "runtime/posix/wipe_on_fork.h"
 #include "runtime/sockets/address.h"
 #include "runtime/sockets/routes.h"
 
@@ -228,21 +227,6 @@ int asked_in_child(Question question) {
   return WEXITSTATUS(status);
 }
 
-TEST(WipeOnFork, ZeroesMemoryInTheChild) {
-  void* const page =
-      ::mmap(nullptr, 4096, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
-  ASSERT_NE(page, MAP_FAILED);
-  auto* const secret = static_cast<volatile unsigned char*>(page);
-  *secret = 7;
-  const bool wiped = wipe_on_fork(page, 4096);
-#ifdef GOSSIPOD_PLAIN_POSIX
-  EXPECT_FALSE(wiped);
-#endif
-  EXPECT_EQ(asked_in_child([&] { return int{*secret}; }), wiped ? 0 : 7);
-  EXPECT_EQ(*secret, 7);
-  ::munmap(page, 4096);
-}
-
 TEST(ForkMark, DetectsTheChild) {
   const ForkMark mark;
   EXPECT_FALSE(mark.forked());
@@ -254,12 +238,7 @@ TEST(ForkMark, DetectsTheChild) {
 
 TEST(RandomBytes, FillFromTheBeginning) {
   std::array<std::uint8_t, 1000> bytes{};
-  std::size_t done = 0;
-  while (done < bytes.size()) {
-    const std::size_t got = random_bytes(MutableBytes{bytes}.subspan(done));
-    ASSERT_GT(got, 0u);
-    done += got;
-  }
+  system_entropy()->fill(bytes);
   EXPECT_LT(std::ranges::count(bytes, 0), 50);  // 4 on average
 }
 

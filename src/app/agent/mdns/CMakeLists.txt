@@ -1,1 +1,0 @@
-gossipod_app_sources(agent discovery.cc dns_message.cc mdns_service.cc)

@@ -1,1 +1,0 @@
-gossipod_app_sources(catalog view_driver.cc view_machine.cc)
