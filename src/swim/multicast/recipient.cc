@@ -12,7 +12,6 @@ namespace {
 
 using namespace std::chrono_literals;
 
-constexpr std::uint32_t initial_window = 4;  // frames, before the first ack
 constexpr Duration ack_interval = 150ms;     // between ack requests while data flows
 constexpr Duration poll_delay = 250ms;       // from the last request to a frame that only asks
 // Between ack requests during repairs, or before the one that ends a full window.
@@ -52,8 +51,7 @@ Recipient::Recipient(IdentityRef member, std::uint32_t id, Start start, Duration
       fresh_{start.index},
       stable_sent_{start.index},
       complete_sent_{start.index},
-      initial_timeout_{initial_timeout},
-{}
+      initial_timeout_{initial_timeout} {}
 
 // --- Membership
 

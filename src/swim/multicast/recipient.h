@@ -196,7 +196,8 @@ class Recipient {
   std::uint32_t timeouts_ = 0;
   std::uint32_t arrived_count_ = 0;  // according to the last ack
   std::uint32_t fruitless_repairs_ = 0;
-  std::uint32_t window_{initial_window};  // frames
+  static constexpr std::uint32_t initial_window = 4;  // before the first ack
+  std::uint32_t window_ = initial_window;             // frames
 
   bool live_ = true;
   bool served_ = true;
