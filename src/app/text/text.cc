@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <format>
+#include <tuple>
 
 #include "base/utf8.h"
 
@@ -14,18 +15,23 @@ namespace {
 
 // Ignores half a character at the end, which `echo >>FILE` leaves.
 Result<std::string> from_utf16(std::string bytes, const char* encoding) {
-  std::string text(2 * bytes.size(), '\0');
-  char* input = bytes.data();
-  char* output = text.data();
-  std::size_t unread = bytes.size();
-  std::size_t room = text.size();
   const iconv_t converter = iconv_open("UTF-8", encoding);
   if (reinterpret_cast<std::intptr_t>(converter) == -1)
     return Error{Errc::unsupported, "", "this system cannot convert UTF-16; save it as UTF-8"};
-  iconv(converter, &input, &unread, &output, &room);
+  const auto convert = [&]() -> Result<std::string> {
+    std::string text(2 * bytes.size(), '\0');
+    char* input = bytes.data();
+    char* output = text.data();
+    std::size_t unread = bytes.size();
+    std::size_t room = text.size();
+    iconv(converter, &input, &unread, &output, &room);
+    if (unread > 1) return Error{Errc::invalid_config, "", "invalid UTF-16; save it as UTF-8"};
+    return text.erase(text.size() - room);
+  };
+  auto text = convert();
+  std::ranges::fill(bytes, '\0');
+  std::ignore = convert();  // overwrites the converter's own buffer, which may hold a key
   iconv_close(converter);
-  if (unread > 1) return Error{Errc::invalid_config, "", "invalid UTF-16; save it as UTF-8"};
-  text.resize(text.size() - room);
   return text;
 }
 

@@ -18,9 +18,10 @@ def new_key():
 
 
 def regions_with(pid, key):
-    """Returns the writable mappings that contain half of the key, raw or in base64."""
+    """Returns the writable mappings that contain half of the key, raw or in base64. iconv
+    converts through UTF-32."""
     raw, text = base64.b64decode(key), key.encode()
-    halves = (raw[:16], raw[16:], text[:22], text[22:])
+    halves = (raw[:16], raw[16:], text[:22], text[22:], key[:22].encode("utf-32-le"))
     found = []
     with open(f"/proc/{pid}/mem", "rb", buffering=0) as memory:
         for line in Path(f"/proc/{pid}/maps").read_text().splitlines():
@@ -57,6 +58,15 @@ class KeysInMemory(unittest.TestCase):
                 a.ask("keys", action)
             for agent in (a, b, c, d, e):
                 self.expect_erased(agent.process.pid, old, new)
+
+    def test_the_agent_erases_a_key_that_it_read_as_utf_16(self):
+        old, new = new_key(), new_key()
+        text = f'{{{" " * 7000}"encrypt_key": "{old}"}}'
+        with Agent("a", "-config-file=key.json", files={"key.json": text.encode("utf-16")}) as a:
+            for action in (f"-install={new}", f"-use={new}", f"-remove={old}"):
+                a.ask("keys", action)
+            subprocess.run([OURS, "reload", str(a.process.pid)], timeout=PATIENCE, check=True)
+            self.expect_erased(a.process.pid, old, new)
 
     def test_no_symbol_is_bound_while_keys_are_in_use(self):
         """Lazy binding saves the vector registers, and so the key last copied, on the stack."""
