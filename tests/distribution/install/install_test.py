@@ -68,6 +68,8 @@ class Install(unittest.TestCase):
             f"-DSNIPPET={self.snippet}", f"-DCMAKE_PREFIX_PATH={self.tree}",
             f"-DCMAKE_CXX_COMPILER={ARGS.compiler}")
         run(ARGS.cmake, "--build", build)
+        self.assertIn("thrown by the application",
+                      run("sh", "-c", '"$0" 2>&1', build / "throwing", env=self.env))
         return build
 
     def with_pkg_config(self, *how):
@@ -236,21 +238,15 @@ class Install(unittest.TestCase):
             run(ARGS.compiler, "-std=c++20", "-Wall", "-Wextra", *WERROR, "-fsyntax-only", "-x",
                 "c++", "-include", header, f"-I{include}", "/dev/null")
 
-    def test_headers_compile_in_the_newest_standards(self):
-        """Each compiler checks the standards that it knows."""
+    def test_headers_compile_in_other_standards(self):
         include = self.tree / "include"
         headers = [header for header in sorted(include.rglob("*.h")) if header.name != "spdlog.h"]
         c_header = [include / "gossipod" / "c.h"]
-        checked = []
-        for language, standard, files in (("c", "c2x", c_header), ("c++", "c++2b", headers),
-                                          ("c++", "c++26", headers)):
-            command = [ARGS.compiler, "-x", language, f"-std={standard}", "-fsyntax-only",
-                       "/dev/null"]
-            if subprocess.run(command, capture_output=True, check=False).returncode == 0:
-                run(*command, "-Wall", "-Wextra", *WERROR, f"-I{include}",
-                    *(word for header in files for word in ("-include", header)))
-                checked.append(standard)
-        self.assertLessEqual({"c2x", "c++2b"}, set(checked))
+        for language, standard, files in (("c", "c99", c_header), ("c", "c23", c_header),
+                                          ("c++", "c++23", headers), ("c++", "c++26", headers)):
+            run(ARGS.compiler, "-x", language, f"-std={standard}", "-fsyntax-only", "/dev/null",
+                "-Wall", "-Wextra", *WERROR, f"-I{include}",
+                *(word for header in files for word in ("-include", header)))
 
 
 def main():

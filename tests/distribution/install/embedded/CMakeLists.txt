@@ -2,6 +2,7 @@
 # is gossipod's folder; -DGOSSIPOD_URL a repository of it.
 cmake_minimum_required(VERSION 4.4)
 project(embedding LANGUAGES CXX)
+set(CMAKE_CXX_SCAN_FOR_MODULES OFF)  # a dry run of Ninja cannot scan
 add_compile_options(-Wall -Wextra -Wconversion $<$<BOOL:$ENV{GOSSIPOD_WERROR}>:-Werror>)
 
 if(GOSSIPOD_URL)
