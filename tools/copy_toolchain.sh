@@ -10,7 +10,9 @@ gcc_folder=$(g++ -print-search-dirs | sed -n 's/^install: //p')  # PREFIX/lib/gc
 for prefix in "$gcc_folder../../../.." "$(dirname "$(realpath "$(command -v cmake)")")/.." \
   "$(dirname "$python")/.."; do
   prefix=$(realpath "$prefix")
-  if [ "$prefix" != /usr ]; then cp --archive --parents "$prefix" "$system"; fi
+  if [ "$prefix" = /usr ]; then continue; fi
+  mkdir -p "$system$prefix"
+  cp --archive "$prefix/." "$system$prefix"
 done
 for name in cc c++ gcc g++ cmake ctest; do
   program=$(command -v $name)

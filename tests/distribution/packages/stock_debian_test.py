@@ -31,7 +31,7 @@ def build_container_files(folder):
     shutil.rmtree(folder, ignore_errors=True)
     context.mkdir(parents=True)
     included = re.findall(r"^!(.*)", (ROOT / ".dockerignore").read_text(), re.M)
-    subprocess.run(["cp", "--archive", "--parents", *included, context], cwd=ROOT, check=True)
+    subprocess.run(["cp", "--recursive", "--parents", *included, context], cwd=ROOT, check=True)
     text = (ROOT / "packaging/container/Dockerfile").read_text().replace("\\\n", "")
     stage = text.partition("\nCOPY . .\n")[2].partition("\nFROM ")[0]
     for step in re.findall(r"^RUN (.*)", stage, re.M):
