@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <chrono>
+#include <span>
+#include <string_view>
 #include <utility>
 
 namespace gossipod::runtime {
@@ -33,7 +35,7 @@ Error to_error(const std::string& host, int status) {
   }
 }
 
-std::optional<Error> AresChannel::open(const char* sources) {
+std::optional<Error> AresChannel::open(const char* sources, bool search) {
   std::string lookups{sources};
   const Duration pause =
       std::clamp<Duration>(question_.timeout / tries, milliseconds{50}, retry_interval);
@@ -43,9 +45,8 @@ std::optional<Error> AresChannel::open(const char* sources) {
   options.tries = tries;
   options.sock_state_cb = &on_socket;
   options.sock_state_cb_data = this;
-  int status = ares_init_options(
-      &channel_, &options,
-      ARES_OPT_LOOKUPS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB);
+  const int given = ARES_OPT_LOOKUPS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB;
+  int status = ares_init_options(&channel_, &options, given | (search ? 0 : ARES_OPT_DOMAINS));
   if (status != ARES_SUCCESS) channel_ = nullptr;
   if (status == ARES_SUCCESS && !question_.servers.empty()) {
     std::string list;
@@ -55,6 +56,21 @@ std::optional<Error> AresChannel::open(const char* sources) {
   }
   if (status == ARES_SUCCESS) return std::nullopt;
   return to_error(question_.host, status);
+}
+
+std::vector<std::string> AresChannel::search_list() const {
+  const std::string& host = question_.host;
+  std::vector<std::string> names;
+  ares_options options{};
+  if (int given = 0; ares_save_options(channel_, &options, &given) != ARES_SUCCESS) return names;
+  for (const std::string_view domain :
+       std::span(options.domains, options.domains + options.ndomains)) {
+    if (!host.ends_with('.') && domain != ".") names.push_back(host + '.' + std::string{domain});
+  }
+  const bool as_is_first = std::ranges::count(host, '.') >= options.ndots;
+  if (options.ndomains > 0) names.insert(as_is_first ? names.begin() : names.end(), host);
+  ares_destroy_options(&options);
+  return names;
 }
 
 void AresChannel::close() {

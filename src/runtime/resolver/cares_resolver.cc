@@ -29,15 +29,24 @@ class HostResolver final : public Resolver {
         completion_{std::move(done)},
         channel_{loop, question, [this] { settle(); }} {
     if (find_in_hosts_file() || !open("b")) return;
-    ask(AF_INET);
-    if (!question_.only_v4) ask(AF_INET6);
+    if (names_.empty()) names_ = {question_.host};
+    v4_.is_due = true;
+    v6_.is_due = !question_.only_v4;
     settle();
   }
 
  private:
+  // One address family's progress through the names.
+  struct Search {
+    HostResolver& owner;
+    int family;
+    std::size_t next = 0;
+    bool is_due = false;
+  };
+
   // Returns false after reporting an error.
   bool open(const char* sources) {
-    const auto error = channel_.open(sources);
+    const auto error = channel_.open(sources, names_.empty());
     deadline_ = loop_.now() + question_.timeout;
     if (error) finish(*error);
     return !error;
@@ -46,7 +55,9 @@ class HostResolver final : public Resolver {
   // Returns true if the lookup is complete. A hosts file entry overrides DNS for both families.
   bool find_in_hosts_file() {
     if (!open("f")) return true;
-    ask(AF_UNSPEC);
+    Search both{*this, AF_UNSPEC};
+    ask(question_.host, both);
+    names_ = channel_.search_list();
     channel_.close();
     if (addresses_.empty()) {
       status_.reset();
@@ -56,18 +67,20 @@ class HostResolver final : public Resolver {
     return true;
   }
 
-  void ask(int family) {
+  void ask(const std::string& name, Search& search) {
     ares_addrinfo_hints hints{};
-    hints.ai_family = family;
+    hints.ai_family = search.family;
     hints.ai_socktype = SOCK_STREAM;
     hints.ai_flags = ARES_AI_NOSORT;  // sorting opens a socket for each address
     ++pending_;
-    ares_getaddrinfo(channel_.get(), question_.host.c_str(), nullptr, &hints, &on_answer, this);
+    ares_getaddrinfo(channel_.get(), name.c_str(), nullptr, &hints, &on_answer, &search);
   }
 
   // Runs in a c-ares callback, so it must not call c-ares.
-  static void on_answer(void* self, int status, int, ares_addrinfo* found) {
-    static_cast<HostResolver*>(self)->take(status, found);
+  static void on_answer(void* argument, int status, int, ares_addrinfo* found) {
+    Search& search = *static_cast<Search*>(argument);
+    search.is_due = status != ARES_SUCCESS && search.next < search.owner.names_.size();
+    search.owner.take(status, found);
     if (found != nullptr) ares_freeaddrinfo(found);
   }
 
@@ -83,6 +96,9 @@ class HostResolver final : public Resolver {
   }
 
   void settle() {
+    for (Search* search : {&v4_, &v6_}) {
+      while (std::exchange(search->is_due, false)) ask(names_[search->next++], *search);
+    }
     if (channel_.failed()) return finish(*channel_.failed());
     const TimePoint now = loop_.now();
     const bool late = now >= deadline_;
@@ -102,6 +118,8 @@ class HostResolver final : public Resolver {
   Loop& loop_;
   const Question question_;
   Telling completion_;
+  std::vector<std::string> names_;
+  Search v4_{*this, AF_INET}, v6_{*this, AF_INET6};
   int pending_ = 0;
   AddressList addresses_;
   std::optional<int> status_;  // the error to report

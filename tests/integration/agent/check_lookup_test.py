@@ -5,6 +5,7 @@ import socket
 import subprocess
 import sys
 import tempfile
+from pathlib import Path
 
 from check_cases import outputs, spread, wait_for_output
 from service_agent import ServiceCase
@@ -16,7 +17,11 @@ from support.waiting import PATIENCE, wait_until
 
 class Lookups(ServiceCase):
     def setUp(self):
+        self.configure()
         self.port = self.enterContext(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
+
+    def configure(self, *lines):
+        Path(RESOLV_CONF.name).write_text("\n".join(["nameserver 127.0.0.1", *lines, ""]))
 
     def agent(self, *hosts, timeout):
         return self.start("a", spread([{"tcp": f"{host}:{self.port}", "timeout": timeout,
@@ -37,6 +42,17 @@ class Lookups(ServiceCase):
                     "lookup absent.test: there is no such host name"]
         wait_until(lambda: outputs(a) == expected, lambda: outputs(a))
 
+    def test_the_search_passes_the_root_and_a_domain_that_the_server_refuses(self):
+        server = NamesServer(port=53)
+        self.addCleanup(server.close)
+        server.set_hosts({"web.test": ["127.0.0.1"]})
+        for search, host in ((". test", "web"), ("other.example test", "web"),
+                             ("a.test .", "web.test"), ("a.test .", "web.test.")):
+            self.configure(f"search {search}", "options ndots:5")
+            a = self.agent(host, timeout="1m")
+            wait_until(lambda a=a: outputs(a) != [""], "the check")
+            self.assertRegex(outputs(a)[0], "^connected to web", search)
+
     def test_a_hanging_lookup_times_out(self):
         self.silent_server()
         wait_for_output(self.agent("web.test", timeout="200ms"), "timed out")
@@ -52,7 +68,6 @@ class Lookups(ServiceCase):
 
 if __name__ == "__main__":
     sandbox.enter()
-    with tempfile.NamedTemporaryFile("w") as config:
-        print("nameserver 127.0.0.1", file=config, flush=True)
-        subprocess.run(["mount", "--bind", config.name, "/etc/resolv.conf"], check=True)
+    with tempfile.NamedTemporaryFile() as RESOLV_CONF:
+        subprocess.run(["mount", "--bind", RESOLV_CONF.name, "/etc/resolv.conf"], check=True)
         sys.exit(run([Lookups], 1, *sys.argv[1:]))
