@@ -48,14 +48,20 @@ void HttpResponse::add(std::string_view bytes) {
 }
 
 // Beast rejects what shell scripts often serve: bare LF line endings, a status line without a
-// reason, and text in place of a header field.
+// reason, and malformed or conflicting fields. So it gets only the field that delimits the body.
 void HttpResponse::on_header_line(std::string line) {
   line.erase(line.find_last_not_of(" \t\r") + 1);
   header_bytes_ += line.size() + 2;
   if (parser_) {
-    if (line.empty() || line.contains(':')) unparsed_ += line + "\r\n";
-    if (line.empty()) parse();
-    if (line.empty() && status_ < 200) parser_.reset();  // skips an interim response
+    const std::string field = lower_case(line) + "\r\n";
+    if (field.starts_with("transfer-encoding:") && field.contains("chunked")) coding_ = field;
+    if (field.starts_with("content-length:")) lengths_ += field;
+    has_fields_ = !line.empty() && (has_fields_ || line.contains(':'));
+    if (!line.empty()) return;
+    unparsed_ += (coding_.empty() ? lengths_ : coding_) + "\r\n";
+    coding_ = lengths_ = {};
+    parse();
+    if (status_ < 200) parser_.reset();  // skips an interim response
     return;
   }
   parser_ = std::make_unique<Parser>();
@@ -88,7 +94,7 @@ void HttpResponse::parse() {
 void HttpResponse::close() {
   if (!parser_ && !line_.empty()) add("\n");
   // A status line alone is a response.
-  if (parser_ && !parser_->is_header_done() && line_.empty() && unparsed_.empty()) add("\n");
+  if (parser_ && !parser_->is_header_done() && line_.empty() && !has_fields_) add("\n");
   if (!error_.empty() || is_complete()) return;
   if (status_ < 200) {
     error_ = no_final_status;

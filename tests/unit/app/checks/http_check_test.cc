@@ -98,6 +98,18 @@ TEST(HttpCheck, SkipsInterimResponses) {
   EXPECT_EQ(check_server(hints), "the response has no final HTTP status");
 }
 
+TEST(HttpCheck, ToleratesMalformedAndConflictingFields) {
+  for (const std::string fields : {"Content-Length: 9\r\nTransfer-Encoding: chunked",
+                                   "Transfer-Encoding: chunked\r\nContent-Length: 9",
+                                   "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked",
+                                   "X Y : a\r\nTransfer-Encoding: chunked"}) {
+    const std::string header = "HTTP/1.1 200 OK\r\n" + fields + "\r\n";
+    EXPECT_EQ(check_server(header + "\r\n2\r\nok\r\n0\r\n\r\n"), "ok") << fields;
+    EXPECT_NE(check_server(header + "\r\n2\r\nok\r\n"), "ok") << fields;
+    EXPECT_NE(check_server(header), "ok") << fields;
+  }
+}
+
 TEST(HttpCheck, TheStatusLineIsSufficient) {
   for (const char* response : {"HTTP/1.1 200 OK\n\nok\n", "HTTP/1.0 200\r\n\r\n", "HTTP/1.1 200 OK",
                                "HTTP/1.1 200 OK\r\nnot a header\r\n\r\n"})
