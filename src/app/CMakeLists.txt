@@ -74,22 +74,34 @@ function(gossipod_app_sources group)
   set_property(SOURCE ${sources} TARGET_DIRECTORY gossipod_app PROPERTY UNITY_GROUP ${group})
 endfunction()
 
-gossipod_app_sources(commands COLD reference.cc)
-
-# Shared by all commands.
-add_subdirectory(text)
-add_subdirectory(os)
-add_subdirectory(net)
-add_subdirectory(options)
-add_subdirectory(seeds)
-add_subdirectory(services)
+gossipod_app_sources(commands
+  node/json_lines.cc node/node_command.cc node/node_console.cc node/node_start.cc
+  node/people_lines.cc node/trace_observer.cc
+  COLD reference.cc options/flag_hint.cc options/flags.cc options/front_ends.cc
+       options/help_page.cc options/key_sources.cc node/node_options.cc demo/demo.cc
+       demo/demo_cluster.cc demo/demo_guest.cc)
+gossipod_app_sources(common
+  text/event_json.cc text/secrets.cc text/state_json.cc text/text.cc text/words.cc os/leftovers.cc
+  os/line_buffer.cc os/orphan_reaper.cc os/output.cc os/process.cc os/process_status.cc
+  os/shell_command.cc os/signals.cc os/state_folder.cc net/addresses.cc net/local_peers.cc
+  net/local_socket.cc net/reload_request.cc net/socket_address.cc net/tcp_listeners.cc
+  seeds/seed_feed.cc seeds/seed_lists.cc)
+gossipod_app_sources(agent
+  net/acceptor.cc net/listening_socket.cc net/port_test.cc)
+gossipod_app_sources(services
+  services/drain_message.cc services/service_tag.cc)
+gossipod_app_sources(run
+  run/agent_watch.cc run/fleet_member.cc run/fleet_tags.cc run/plain_member.cc run/port_watch.cc
+  run/run_command.cc run/signal_relay.cc run/unit_relay.cc
+  COLD run/fleet_options.cc run/run_options.cc)
+gossipod_app_sources(client
+  COLD client/actions.cc client/client.cc client/commands.cc client/diagnosis.cc
+       client/invocation.cc client/json_output.cc client/keys.cc client/maintenance.cc
+       client/monitor.cc client/output.cc client/query.cc client/reachability.cc
+       client/recipients.cc client/reports.cc client/services.cc client/state.cc
+       client/state_options.cc client/state_output.cc)
 add_subdirectory(checks)
-
-add_subdirectory(node)
-add_subdirectory(run)
-add_subdirectory(demo)
 add_subdirectory(agent)
-add_subdirectory(client)
 
 if(gossipod_merged)
   # The linker keeps the first copy of an inline function, and it reads objects before archives. So

@@ -1,14 +1,12 @@
 #include "app/reference.h"
 
-#include <nlohmann/json.hpp>
-
 #include "app/agent/config/settings.h"
 #include "app/options/front_ends.h"
+#include "app/text/event_json.h"
 
 namespace gossipod::app {
 
 std::string option_reference() {
-  using Json = nlohmann::ordered_json;
   const auto spelling = [](const Spelling& given) {
     return given.name.empty() ? Json{{"omitted_because", given.omitted_because}}
                               : Json{{"name", given.name}};

@@ -1,1 +1,0 @@
-gossipod_app_sources(services drain_message.cc service_tag.cc)

@@ -1,1 +1,0 @@
-gossipod_app_sources(common event_json.cc secrets.cc state_json.cc text.cc words.cc)
