@@ -44,6 +44,7 @@ test  python3-venv        ensurepip    -              cffi and other packages fr
 test  ca-certificates     -            -              PyPI and Go modules use TLS
 test  openssl             openssl      openssl        certificates for tests
 test  libgnutls30t64|libgnutls30 - -          a TLS server without secure renegotiation
+test  libfmt-dev          -            fmt            gossipod/fmt.h
 test  ccache              -            -              compiler cache; optional without apt
 docs  doxygen             doxygen      -              make reference
 check clang-format-22     -            -              make format
@@ -72,7 +73,6 @@ check curl                curl         -              requests on the agent's Un
 check chromium            -            -              shows the status page
 check chromium-driver     -            -              drives it
 check fonts-dejavu-core   -            -              fonts for its screenshots
-check libfmt-dev          -            fmt            gossipod/fmt.h
 check libspdlog-dev       -            spdlog         gossipod/spdlog.h
 slow  systemd-container   systemd-nspawn -            boots systemd in make check-slow
 bare  mmdebstrap          mmdebstrap   -              a bare Debian: tools/bare.sh, make deb-check
