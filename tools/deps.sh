@@ -20,8 +20,7 @@ project=$(dirname "$0")/..
 packages() {
   cat <<'LIST'
 build g++>=16             c++          gxx            the compiler; $CXX replaces it
-build libc6-dev           -            -              for a compiler that is not Debian's
-build binutils            ar           -              the same
+build binutils            ar           -              for a compiler that is not Debian's
 build cmake>=4.4          cmake        cmake          the build
 build ninja-build         ninja        ninja          what CMake drives
 build pkg-config          pkg-config   pkg-config     finds c-ares, liburing and RE2

@@ -162,8 +162,8 @@ class Lists(unittest.TestCase):
         field = re.search(r"^Build-Depends:(.*(?:\n .*)*)", control, re.M).group(1)
         names = {each.split()[0] for each in field.split(",") if each.strip()}
         needed = {re.sub(r"^libboost[\d.]+", "libboost", name) for name in self.needed()}
-        # Debian's build-essential implies a compiler.
-        self.assertEqual(needed - {"g++"}, names - {"debhelper-compat"})
+        # Debian's build-essential implies binutils.
+        self.assertEqual(needed - {"binutils"}, names - {"debhelper-compat"})
 
 
 if __name__ == "__main__":
