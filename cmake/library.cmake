@@ -38,8 +38,8 @@ foreach(library IN LISTS gossipod_cxx_runtime)
 endforeach()
 # Hidden visibility hides internal symbols. The version script also hides standard library
 # templates, whose visibility we cannot set.
-target_link_options(gossipod_library_shared PRIVATE -Wl,--version-script=${export_map}
-  ${gossipod_runtime_options})
+target_link_options(gossipod_library_shared PRIVATE -Wl,--version-script=${export_map})
+target_link_libraries(gossipod_library_shared PRIVATE ${gossipod_static_runtime})
 set_target_properties(gossipod_library_shared PROPERTIES
   VERSION ${PROJECT_VERSION} SOVERSION ${gossipod_abi} LINK_DEPENDS ${export_map})
 foreach(sanitizer IN LISTS GOSSIPOD_SANITIZE)

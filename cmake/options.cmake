@@ -88,11 +88,12 @@ target_compile_options(gossipod_options INTERFACE -fmacro-prefix-map=${PROJECT_S
 target_compile_options(gossipod_options INTERFACE
   "$<$<NOT:$<CONFIG:Debug,RelWithDebInfo>>:-ffunction-sections;-fdata-sections>")
 # The runtime's symbols stay hidden, because the process may load the system's libstdc++ too. The
-# unwinder stays shared, because exceptions pass between both; -lgcc supplies the helpers that an
-# older libgcc_s lacks.
-set(gossipod_runtime_options "")
+# unwinder stays shared, because exceptions pass between both. -lgcc supplies the helpers that an
+# older libgcc_s lacks, so it must follow all that needs them: these are libraries, not options.
+set(gossipod_static_runtime "")
 if(GOSSIPOD_STATIC_RUNTIME AND CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  set(gossipod_runtime_options -static-libstdc++ LINKER:--exclude-libs,libstdc++.a -lgcc)
+  set(gossipod_static_runtime
+    -static-libstdc++ -Wl,--exclude-libs,libstdc++.a -l:libstdc++.a -lgcc)
 endif()
 if(NOT GOSSIPOD_EXCEPTIONS)
   target_compile_options(gossipod_options INTERFACE -fno-exceptions -fno-rtti)

@@ -119,8 +119,8 @@ if(NOT GOSSIPOD_SANITIZE)  # sanitizers bring their own allocator
 endif()
 set_target_properties(gossipod_command PROPERTIES
   OUTPUT_NAME gossipod RUNTIME_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/bin)
-target_link_libraries(gossipod_command PRIVATE gossipod_options ${archives})
-target_link_options(gossipod_command PRIVATE ${gossipod_runtime_options})
+target_link_libraries(gossipod_command PRIVATE gossipod_options ${archives}
+  ${gossipod_static_runtime})
 target_link_options(gossipod_command PRIVATE LINKER:-z,now)  # see ensure_eager_binding()
 # The kernel maps code in blocks, so unused functions would add to the agent's resident memory.
 target_link_options(gossipod_command PRIVATE

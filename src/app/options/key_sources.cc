@@ -34,7 +34,7 @@ Error key_error(std::string_view source, std::string why) {
 
 // Users sometimes pass a key instead of its file. An error must not repeat it.
 std::string shown(const std::string& path) {
-  const bool path_like = path.starts_with('/') || path.find('.') != std::string::npos;
+  const bool path_like = path.starts_with('/') || path.contains('.');
   return path_like && !key_from_text(path) ? escaped(path) : "the file";
 }
 

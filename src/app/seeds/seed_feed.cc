@@ -15,7 +15,7 @@ struct SeedFeed::Shared {
   void run(const std::vector<std::string>& seeds, std::shared_ptr<Shell> shell) {
     constexpr Duration poll_interval = std::chrono::seconds{5};
     const auto on_error = [this](const std::string& why) {
-      const std::lock_guard lock{mutex};
+      const std::scoped_lock lock{mutex};
       if (listener.on_error) listener.on_error(why);
     };
     SeedLists lists{seeds, on_error, [this] { return stopped() || (node && !node->is_running()); },
@@ -23,7 +23,7 @@ struct SeedFeed::Shared {
     for (bool first = true; !stopped(first ? Duration{} : poll_interval); first = false) {
       const bool changed =
           lists.read(SeedLists::Time::clock::now(), node ? node->members().size() : 1);
-      const std::lock_guard lock{mutex};
+      const std::scoped_lock lock{mutex};
       if (listener.on_read) listener.on_read(lists.seeds(), changed);
       if (first) first_read.set_value();
       if (node == nullptr) return;
@@ -53,7 +53,7 @@ SeedFeed::~SeedFeed() {
   stop();
   if (shared_->node != nullptr) finished_.wait();
   finished_.wait_for(std::chrono::milliseconds{500});
-  const std::lock_guard lock{shared_->mutex};
+  const std::scoped_lock lock{shared_->mutex};
   shared_->listener = {};
 }
 

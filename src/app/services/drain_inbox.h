@@ -22,14 +22,14 @@ class DrainInbox final : public EventHandler {
 
   // Waits for a running call of the previous listener. Without one, messages are dropped.
   void set_listener(Listener listener) {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     listener_ = std::move(listener);
   }
 
   void on_event(const Event& event) override {
     const auto message = decode_drain_message(event.data);
     if (!message) return next_->on_event(event);
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (listener_) listener_(*message, event.reliable);
   }
 

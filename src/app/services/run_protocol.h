@@ -20,7 +20,7 @@ inline constexpr std::string_view agent_tag = "gossipod_agent";
 
 // Empty if the member with this metadata is not tied.
 [[nodiscard]] inline std::string tied_agent(std::string_view metadata) {
-  if (metadata.find(agent_tag) == std::string_view::npos) return {};
+  if (!metadata.contains(agent_tag)) return {};
   return serf::tags_of(metadata)[std::string{agent_tag}];
 }
 

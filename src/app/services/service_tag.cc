@@ -33,7 +33,7 @@ std::string encode_service_tags(const Service& service) {
   for (const std::string& tag : service.tags) {
     text += '+';
     for (const char c : tag) {
-      if (static_cast<unsigned char>(c) < ' ' || reserved.find(c) != std::string_view::npos) {
+      if (static_cast<unsigned char>(c) < ' ' || reserved.contains(c)) {
         text.append("%").append(to_hex({&c, 1}));
       } else {
         text += c;
@@ -221,7 +221,7 @@ std::string service_host(const Service& service, const Endpoint& member) {
 }
 
 std::string host_with_port(const std::string& host, std::uint16_t port) {
-  const bool v6 = host.find(':') != std::string::npos;
+  const bool v6 = host.contains(':');
   return (v6 ? '[' + host + ']' : host) + ':' + std::to_string(port);
 }
 

@@ -28,7 +28,7 @@ std::string_view take_before_any(std::string_view& rest, std::string_view ends) 
 // Takes letters, digits and `marks`, or else one other byte.
 std::string_view take_run(std::string_view& rest, std::string_view marks) {
   const auto* const end = std::ranges::find_if(rest, [&](char c) {
-    return std::isalnum(static_cast<unsigned char>(c)) == 0 && marks.find(c) == std::string::npos;
+    return std::isalnum(static_cast<unsigned char>(c)) == 0 && !marks.contains(c);
   });
   const std::string_view run{rest.begin(), std::max(end, rest.begin() + 1)};
   rest.remove_prefix(run.size());
@@ -142,7 +142,7 @@ std::string hide_named_secrets(std::string_view rest) {
       skip_secret_value(rest);
     } else if (const std::size_t start = shown.size() - name.size();
                rest.starts_with(':') && (rest[1] < '0' || rest[1] > '9') && start > 0 &&
-               quotation_ends.find(shown[start - 1]) != std::string::npos) {
+               quotation_ends.contains(shown[start - 1])) {
       // A quoted header, but not a service such as 'user-auth:8080'.
       shown.append(": ").append(hidden_mark);
       take_before_any(rest, quotation_ends);

@@ -52,8 +52,7 @@ std::optional<std::pair<std::string, std::string_view>> split_quoted(std::string
   auto found = unquoted(trimmed(text));
   if (!found) return std::nullopt;
   std::string_view& rest = found->second;
-  if (!rest.empty() && white_space.find(rest.front()) == std::string_view::npos)
-    return std::nullopt;
+  if (!rest.empty() && !white_space.contains(rest.front())) return std::nullopt;
   rest = trimmed(rest);
   return found;
 }

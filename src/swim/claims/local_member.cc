@@ -64,7 +64,7 @@ void LocalMember::schedule_arrival(TimePoint now, std::vector<OperationId>& oper
   const Config& config = context_.config;
   const Duration round =
       config.gossip_interval > Duration{0} ? config.gossip_interval : config.probing_interval;
-  const auto doublings = static_cast<int>(std::bit_width(table_.size()));
+  const int doublings = std::bit_width(table_.size());
   const int rounds = config.level == Level::basic ? 0 : doublings;
   arrive_at_ = now + rounds * round;
   arriving_.insert(arriving_.end(), operations.begin(), operations.end());

@@ -19,9 +19,10 @@ void expect_standard_text(const Endpoint& endpoint) {
   EndpointText text;
   text.assign(endpoint);
   EXPECT_EQ(text.view(), whole);
-  EXPECT_STREQ(text.view().data(), whole.c_str());
+  EXPECT_EQ(*text.view().end(), '\0');
   text.assign_ip(endpoint);
-  EXPECT_STREQ(text.view().data(), ip.c_str());
+  EXPECT_EQ(text.view(), ip);
+  EXPECT_EQ(*text.view().end(), '\0');
   EXPECT_EQ(to_string(endpoint), whole);
   EXPECT_EQ(ip_to_string(endpoint), ip);
 }

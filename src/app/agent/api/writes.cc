@@ -119,8 +119,7 @@ void post_reach(const Call& call) {
   Body body{call.request.body};
   const auto members = body.texts("members");
   if (const auto fault = body.fault()) return call.reply(*fault);
-  const bool streams =
-      call.request.header("accept").value_or("").find("text/event-stream") != std::string::npos;
+  const bool streams = call.request.header("accept").value_or("").contains("text/event-stream");
   const auto stream = streams ? std::make_shared<ReachStream>() : nullptr;
   ReachTester& reach = call.resources.reach;
   ReachTester::Listener listener;

@@ -42,7 +42,7 @@ bool is_wanted(const Fact& fact) {
 }  // namespace
 
 std::vector<Notice> NoticeQueue::take() {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   return std::exchange(waiting_, {});
 }
 
@@ -77,7 +77,7 @@ void NoticeQueue::on_log_record(const Fact& fact) noexcept {
                .health_score = health_score_},
       .status = static_cast<serf::Status>(fact.number("status"))};
   {
-    const std::lock_guard lock{mutex_};
+    const std::scoped_lock lock{mutex_};
     if (kind && waiting_.size() >= waiting_steps_max) return;
     waiting_.push_back(std::move(notice));
     if (waiting_.size() > 1) return;

@@ -20,8 +20,8 @@ constexpr std::string_view variable_prefix = "GOSSIPOD_";
 // Kubernetes sets these for a Service named gossipod or gossipod-*. One of them can have the name
 // of a setting: GOSSIPOD_SD_PORT=tcp://10.0.0.1:80.
 bool is_service_link(std::string_view name, std::string_view value, bool is_setting) {
-  const auto has = [&](std::string_view part) { return name.find(part) != std::string_view::npos; };
-  if (name.ends_with("_PORT") && value.find("://") != std::string_view::npos) return true;
+  const auto has = [&](std::string_view part) { return name.contains(part); };
+  if (name.ends_with("_PORT") && value.contains("://")) return true;
   return !is_setting && (has("_SERVICE_HOST") || has("_SERVICE_PORT") || has("_PORT_"));
 }
 
@@ -40,7 +40,7 @@ void warn_if_misspelled(const std::string& name, std::vector<std::string>& warni
   for (const Setting& setting : all_settings()) known += std::string{setting.key} + "_";
   bool shares_a_word = false;
   for (std::string_view rest = key; !rest.empty() && !shares_a_word;)
-    shares_a_word = known.find(std::format("_{}_", take_until(rest, '_'))) != std::string::npos;
+    shares_a_word = known.contains(std::format("_{}_", take_until(rest, '_')));
   const bool similar = distance <= key.size() / 3 + 1;
   if (!similar && !shares_a_word) return;
   warnings.push_back(

@@ -165,8 +165,8 @@ Result<std::string> read_small_file(const std::string& path) {
 
 Result<std::string> read_secret_file(const std::string& path) {
   constexpr std::size_t secret_bytes_min = 16;
-  const bool path_like = path.size() < secret_bytes_min || path.find('/') != std::string::npos ||
-                         std::ranges::count(path, '.') == 1;
+  const bool path_like =
+      path.size() < secret_bytes_min || path.contains('/') || std::ranges::count(path, '.') == 1;
   if ((path_like && !key_from_text(path)) || access(path.c_str(), F_OK) == 0)
     return read_small_file(path);
   return Error{Errc::system, "",

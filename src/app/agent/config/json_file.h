@@ -26,9 +26,7 @@ struct JsonValue {
   std::vector<JsonValue> items{};
 
   // A string without a zero byte.
-  [[nodiscard]] bool is_text() const {
-    return kind == Kind::string && text.find('\0') == std::string::npos;
-  }
+  [[nodiscard]] bool is_text() const { return kind == Kind::string && !text.contains('\0'); }
   // Templates write null, "", [] or {} for what they do not set.
   [[nodiscard]] bool is_blank() const {
     return kind != Kind::boolean && kind != Kind::number && text.empty() && items.empty();

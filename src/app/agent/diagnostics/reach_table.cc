@@ -16,7 +16,7 @@ constexpr std::chrono::microseconds cell_unit{20};
 class Findings {
  public:
   explicit Findings(const ReachTable& table) : members_{table.members}, all_(members_.size()) {
-    std::iota(all_.begin(), all_.end(), 0);
+    std::ranges::iota(all_, 0);
   }
 
   struct Count {

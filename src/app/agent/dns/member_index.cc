@@ -36,7 +36,7 @@ void add_service_names(const Service& service, HostPort entry,
   for (const std::string& tag : tags) {
     add(std::format("{}.{}.service", tag, service.name), entry);
     // With a dot, the name would lie below that of another service or member.
-    if (tag.find('.') == std::string::npos) add_rfc2782(tag);
+    if (!tag.contains('.')) add_rfc2782(tag);
   }
 }
 

@@ -23,7 +23,7 @@ bool is_valid_name(std::string_view name) {
 
 bool is_host_name(std::string_view name) {
   return is_valid_name(name) && !name.starts_with('-') && !name.ends_with('-') &&
-         name.find("-.") == std::string_view::npos && name.find(".-") == std::string_view::npos;
+         !name.contains("-.") && !name.contains(".-");
 }
 
 std::optional<std::string_view> relative_name(std::string_view name, std::string_view parent) {

@@ -30,7 +30,7 @@ class TcpServer::Connection : public std::enable_shared_from_this<Connection> {
   void close() {
     if (!socket_.is_open()) return;
     asio::error_code ignored;
-    socket_.close(ignored);
+    std::ignore = socket_.close(ignored);
     deadline_.cancel();
     std::erase(server_.connections_, shared_from_this());
   }

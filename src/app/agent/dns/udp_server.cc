@@ -23,18 +23,19 @@ constexpr int receive_buffer_size = 1 << 20;
 // Returns the query's destination address and prepares `control` to send from it. The routing table
 // chooses the interface, because the return path may differ.
 Endpoint prepare_source(cmsghdr& control) {
+  auto* const data = reinterpret_cast<unsigned char*>(&control) + CMSG_LEN(0);
   if (control.cmsg_level == IPPROTO_IP) {
     in_pktinfo info{};
-    std::memcpy(&info, CMSG_DATA(&control), sizeof(info));
+    std::memcpy(&info, data, sizeof(info));
     info.ipi_ifindex = 0;
-    std::memcpy(CMSG_DATA(&control), &info, sizeof(info));
+    std::memcpy(data, &info, sizeof(info));
     return *Endpoint::from_address({reinterpret_cast<std::uint8_t*>(&info.ipi_spec_dst), 4}, 0);
   }
   in6_pktinfo info{};
-  std::memcpy(&info, CMSG_DATA(&control), sizeof(info));
+  std::memcpy(&info, data, sizeof(info));
   const Endpoint local = *Endpoint::from_address(info.ipi6_addr.s6_addr, 0);
   if (!local.is_link_local()) info.ipi6_ifindex = 0;
-  std::memcpy(CMSG_DATA(&control), &info, sizeof(info));
+  std::memcpy(data, &info, sizeof(info));
   return local;
 }
 

@@ -23,7 +23,7 @@ bool is_fixed_name(std::string_view name) {
   const auto key = relative_name(name, "tag");
   return name.empty() || name == "ns" || name == "node" || name == "addr" || name == "service" ||
          name == "_tcp" || name == "_tcp.service" || name == "_udp" || name == "_udp.service" ||
-         (key && key->find('.') == std::string::npos);
+         (key && !key->contains('.'));
 }
 
 // RFC 1464.
@@ -122,8 +122,7 @@ class Zone::Lookup {
     const DnsType type = query_.type;
     if (type != DnsType::a && type != DnsType::aaaa && type != cname_type) return nullptr;
     HostGroup* const group = zone_.index_.find(name);
-    if (group == nullptr || (name.starts_with('_') && name.find("._") != std::string_view::npos))
-      return nullptr;
+    if (group == nullptr || (name.starts_with('_') && name.contains("._"))) return nullptr;
     const std::span<HostPort> hosts = group->with_record(cname_type);
     return hosts.empty() ? nullptr : hosts[zone_.random_() % hosts.size()].address;
   }

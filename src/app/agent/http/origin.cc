@@ -8,9 +8,7 @@
 namespace gossipod::app::agent::http {
 namespace {
 
-bool host_has_port(std::string_view host) {
-  return host.find(':') != std::string_view::npos && !host.ends_with(']');
-}
+bool host_has_port(std::string_view host) { return host.contains(':') && !host.ends_with(']'); }
 
 // Returns the host in lower case without port and trailing dot, or "" if it is invalid.
 std::string bare_host(std::string_view text) {

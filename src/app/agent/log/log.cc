@@ -47,7 +47,7 @@ Log::Subscription Log::subscribe(Level minimum, Listener listener) {
 const char* level_name(Log::Level level) { return level_names.at(static_cast<std::size_t>(level)); }
 
 std::optional<Log::Level> parse_level(std::string_view name) {
-  const auto* const found = std::find(level_names.begin(), level_names.end(), upper_case(name));
+  const auto* const found = std::ranges::find(level_names, upper_case(name));
   if (found == level_names.end()) return std::nullopt;
   return static_cast<Log::Level>(found - level_names.begin());
 }

@@ -54,7 +54,7 @@ void Connection::finish() {
 void Connection::close(std::string reason) {
   if (!socket_.is_open()) return;
   asio::error_code ignored;
-  socket_.close(ignored);
+  std::ignore = socket_.close(ignored);
   read_deadline_.cancel();
   write_deadline_.cancel();
   asio::post(socket_.get_executor(), [weak = handler_, reason = std::move(reason)] {

@@ -33,8 +33,7 @@ bool is_query_job(const ScriptJob& job) {
 // Moves a pipe end from a Process to Asio.
 std::error_code adopt_pipe(asio::posix::stream_descriptor& stream, runtime::Fd pipe) {
   std::error_code error;
-  stream.assign(fcntl(pipe.get(), F_DUPFD_CLOEXEC, 0), error);
-  return error;
+  return stream.assign(fcntl(pipe.get(), F_DUPFD_CLOEXEC, 0), error);
 }
 
 // Writes as fast as the script reads, and closes the pipe at the end or when no reader is left.
@@ -102,7 +101,7 @@ std::string ScriptRun::spawn(const serf::Member& self) {
                                 : service_script_environment(job_.services, self);
   for (const std::string& pair : environment) {
     // A name truncated at the zero byte could be mistaken for another event's name.
-    if (pair.find('\0') == std::string::npos) continue;
+    if (!pair.contains('\0')) continue;
     return pair.substr(0, pair.find('=')) + ": contains a zero byte";
   }
   process_ = std::make_unique<Process>();

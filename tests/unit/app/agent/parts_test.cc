@@ -31,11 +31,11 @@ Settings merged(const Texts& files) {
 
 TEST(AgentConfig, ASyntaxErrorGivesItsPlaceAndReasonButNoText) {
   const std::map<std::string, std::string> errors{
-      {"{\"a\": \"s3cret", "line 1, column 13: invalid string: missing closing quote"},
+      {R"({"a": "s3cret)", "line 1, column 13: invalid string: missing closing quote"},
       {"{\"a\": \"s3cret\n}", "line 1, column 14: invalid string: control character U+000A"},
-      {"{\"a\": \"s3cret\"", "line 1, column 14: unexpected end of input; expected '}'"},
+      {R"({"a": "s3cret")", "line 1, column 14: unexpected end of input; expected '}'"},
       {"[\r\n\"\xc3\x9c\", s3cret]", "line 2, column 6: invalid literal"},
-      {"[\"s3cret\" \"s3cret\"]", "line 1, column 18: unexpected string literal; expected ']'"},
+      {R"(["s3cret" "s3cret"])", "line 1, column 18: unexpected string literal; expected ']'"},
       {"[\"s3cret\",\n]", "line 2, column 1: unexpected ']'"},
       {R"(["s3cret\d"])", "line 1, column 10: invalid string: forbidden character after backslash"},
       {"[\"s3cret\xf6\"]", "line 1, column 9: invalid string: ill-formed UTF-8 byte"},

@@ -27,7 +27,7 @@ Result<RunOptions> parsed(const Words& more, const Words& command = {"--", "./se
   CLI::App app;
   arguments.declare(app);
   words.erase(words.begin());
-  std::reverse(words.begin(), words.end());  // CLI11 takes them from the back
+  std::ranges::reverse(words);  // CLI11 takes them from the back
   try {
     app.parse(words);
   } catch (const CLI::ParseError& error) {
