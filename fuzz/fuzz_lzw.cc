@@ -17,7 +17,7 @@ extern "C" int LLVMFuzzerInitialize(int*, char***) {
     const golden::Octets plain = golden::bytes(one["plain"]);
     golden::Octets packed;
     GOSSIPOD_ASSERT(wire::lzw_pack(plain, packed));
-    GOSSIPOD_ASSERT(golden::sha256(packed) == one["packed_sha256"]);
+    GOSSIPOD_ASSERT(one["packed_sha256"] == golden::sha256(packed));
     golden::Octets again;
     GOSSIPOD_ASSERT(wire::lzw_unpack(packed, again, plain.size()) == wire::LzwError::none);
     GOSSIPOD_ASSERT(again == plain);
