@@ -90,7 +90,7 @@ std::optional<Outcome> RunCache::find(const std::string& run) const {
 }
 
 void RunCache::add(const std::string& run, const Outcome& outcome) {
-  const std::lock_guard lock{mutex_};
+  const std::scoped_lock lock{mutex_};
   if (out_.is_open()) out_ << Json{run, to_json(outcome)}.dump() << '\n' << std::flush;
 }
 
