@@ -71,7 +71,7 @@ class Configure(unittest.TestCase):
             with self.subTest(how):
                 self.assert_refused([*packages.values(), *off], "--fresh", *how,
                                     env=self.without_modules())
-        self.assert_configures(*off, env=self.without_modules())
+        self.assert_configures("--fresh", *off, env=self.without_modules())
 
     def test_an_older_compiler_is_refused(self):
         for compiler, macro in (("g++", "__GNUC__=15"), ("clang++-22", "__clang_major__=21")):
