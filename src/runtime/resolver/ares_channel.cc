@@ -4,8 +4,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <span>
-#include <string_view>
 #include <utility>
 
 namespace gossipod::runtime {
@@ -56,21 +54,6 @@ std::optional<Error> AresChannel::open(const char* sources, bool search) {
   }
   if (status == ARES_SUCCESS) return std::nullopt;
   return to_error(question_.host, status);
-}
-
-std::vector<std::string> AresChannel::search_list() const {
-  const std::string& host = question_.host;
-  std::vector<std::string> names;
-  ares_options options{};
-  if (int given = 0; ares_save_options(channel_, &options, &given) != ARES_SUCCESS) return names;
-  for (const std::string_view domain :
-       std::span(options.domains, options.domains + options.ndomains)) {
-    if (!host.ends_with('.') && domain != ".") names.push_back(host + '.' + std::string{domain});
-  }
-  const bool as_is_first = std::ranges::count(host, '.') >= options.ndots;
-  if (options.ndomains > 0) names.insert(as_is_first ? names.begin() : names.end(), host);
-  ares_destroy_options(&options);
-  return names;
 }
 
 void AresChannel::close() {

@@ -12,7 +12,6 @@
 #include <optional>
 #include <string>
 #include <utility>
-#include <vector>
 
 #include "runtime/alarm.h"
 #include "runtime/resolver/resolver.h"
@@ -38,9 +37,6 @@ class AresChannel {
 
   // `sources` is "f" for the hosts file or "b" for DNS. `search` applies the search domains.
   [[nodiscard]] std::optional<Error> open(const char* sources, bool search = true);
-  // The full names to try for the host, in order. c-ares 1.18 gives up its own search at a
-  // domain that is "." or answers SERVFAIL. Empty with later versions, which hide the domains.
-  [[nodiscard]] std::vector<std::string> search_list() const;
   // Unwatches the sockets and cancels pending queries.
   void close();
   [[nodiscard]] ares_channel get() const { return channel_; }

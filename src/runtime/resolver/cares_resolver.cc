@@ -5,9 +5,12 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstdlib>
 #include <optional>
 #include <utility>
 
+#include "base/text.h"
+#include "runtime/posix/read_file.h"
 #include "runtime/resolver/address_list.h"
 #include "runtime/resolver/ares_channel.h"
 #include "runtime/resolver/resolver.h"
@@ -21,6 +24,30 @@ namespace {
 // How long to wait for the second address family after the first has resolved.
 constexpr Duration other_family_timeout = std::chrono::milliseconds{300};
 
+// The absolute names to try for `host`, or none to leave the search to c-ares. Unlike glibc, c-ares
+// gives up at a search domain whose server fails, and it does not reveal the domains.
+std::vector<std::string> search_list(const std::string& host) {
+  if (host.ends_with('.') || std::getenv("LOCALDOMAIN") || std::getenv("RES_OPTIONS")) return {};
+  const std::string text = read_regular_file("/etc/resolv.conf", 1 << 20).value_or("");
+  std::vector<std::string> names;
+  int ndots = 1;
+  for (std::string_view rest = text; !rest.empty();) {
+    const std::string_view line = take_until(rest, '\n');
+    const auto words = list_items(line.substr(0, line.find_first_of("#;")));
+    if (words.size() < 2) continue;
+    const bool is_search = words[0] == "search" || words[0] == "domain";
+    if (is_search) names.clear();
+    for (std::string_view word : std::span{words}.subspan(1)) {
+      if (word.starts_with("ndots:")) ndots = parse_number<int>(word.substr(6)).value_or(ndots);
+      if (word.ends_with('.')) word.remove_suffix(1);
+      if (is_search && !word.empty()) names.push_back(host + '.' + std::string{word} + '.');
+    }
+  }
+  const bool as_is_first = std::ranges::count(host, '.') >= ndots;
+  if (!names.empty()) names.insert(as_is_first ? names.begin() : names.end(), host + '.');
+  return names;
+}
+
 class HostResolver final : public Resolver {
  public:
   HostResolver(Loop& loop, const Question& question, Done done)
@@ -28,7 +55,9 @@ class HostResolver final : public Resolver {
         question_{question},
         completion_{std::move(done)},
         channel_{loop, question, [this] { settle(); }} {
-    if (find_in_hosts_file() || !open("b")) return;
+    if (find_in_hosts_file()) return;
+    names_ = search_list(question_.host);
+    if (!open("b")) return;
     if (names_.empty()) names_ = {question_.host};
     v4_.is_due = true;
     v6_.is_due = !question_.only_v4;
@@ -57,7 +86,6 @@ class HostResolver final : public Resolver {
     if (!open("f")) return true;
     Search both{*this, AF_UNSPEC};
     ask(question_.host, both);
-    names_ = channel_.search_list();
     channel_.close();
     if (addresses_.empty()) {
       status_.reset();
