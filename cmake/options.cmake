@@ -5,7 +5,7 @@ include(GNUInstallDirs)
 # Each of these needs its dependency unless it is OFF. See cmake/parts.cmake.
 option(GOSSIPOD_ASIO "Asio backend and gossipod/asio.h" ON)
 option(GOSSIPOD_IO_URING "io_uring backend (liburing); ignored except on Linux" ON)
-option(GOSSIPOD_CARES "Host names in seeds and health checks (c-ares)" ON)
+option(GOSSIPOD_CARES "Host names as seeds (c-ares)" ON)
 option(GOSSIPOD_RE2 "Serf tag filters (RE2)" ON)
 option(GOSSIPOD_TLS "TLS transport and HTTPS checks (libssl)" ON)
 option(GOSSIPOD_OWN_LOOP "Allow a build without an I/O backend, for a custom event loop" OFF)

@@ -85,7 +85,6 @@ PUBLIC_ONLY = {
     "src/app": ["app/", "base/key_text.h", "base/option_table.h", "base/secret.h", "base/text.h",
                 "base/source.h", "base/utf8.h", "base/value_text.h",
                 "serf/machine.h", "serf/messages.h",
-                "runtime/resolver/resolver.h",
                 "runtime/posix/keyring_file.h", "runtime/posix/read_file.h",
                 "runtime/posix/replace_file.h", "runtime/sockets/fd.h", "wire/struct_codec.h",
                 "wire/value_scanner.h", "cluster/events/serf_queue.h",
@@ -109,7 +108,7 @@ THIRD_PARTY = {
     "asio": ("src/runtime/reactor/", "src/app/", "include/gossipod/asio", "examples/", "tests/"),
     "boost/": ("src/app/agent/http/request_parser.cc", "src/app/checks/http_response.cc",
                "include/gossipod/asio_names.h", "tests/"),
-    "malloc": ("src/app/wiping_allocator.cc",),
+    "malloc": ("src/app/wiping_allocator.cc", "src/app/checks/check_loop.cc",),
     "sanitizer/": ("src/swim/members/identity_slab.h",),
     "page_files.inc": ("src/app/agent/api/page.cc",),  # CMake writes it
     "CLI/": ("src/app/", "sim/"),

@@ -1,6 +1,7 @@
 #include "app/checks/check_loop.h"
 
-#include <gossipod/asio_loop.h>
+#include <malloc.h>
+#include <pthread.h>
 
 #include "app/net/on_io.h"
 
@@ -9,9 +10,30 @@ namespace gossipod::app {
 // A run has up to four descriptors.
 CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {}
 
-Loop& CheckLoop::resolver_loop() {
-  if (!resolver_loop_) resolver_loop_ = std::make_unique<AsioLoop>(io_);
-  return *resolver_loop_;
+CheckLoop::Lookup CheckLoop::look_up(const std::string& host) {
+  std::erase_if(lookups_, [](const auto& each) {
+    return each.second.wait_for(Duration{}) == std::future_status::ready;
+  });
+  if (lookups_.contains(host)) return lookups_[host];
+  using Task = std::packaged_task<Result<std::vector<SocketAddress>>()>;
+  auto task = std::make_unique<Task>([host] { return SocketAddress::resolve("[" + host + "]:0"); });
+  const Lookup lookup = task->get_future();
+  const auto run = [](void* argument) -> void* {
+    (*std::unique_ptr<Task>{static_cast<Task*>(argument)})();
+    return nullptr;
+  };
+  // By default, each thread would take 8 MiB of address space for a stack and 64 MiB for a heap.
+#ifdef M_ARENA_MAX
+  mallopt(M_ARENA_MAX, 4);
+#endif
+  pthread_attr_t attributes;
+  pthread_attr_init(&attributes);
+  pthread_attr_setstacksize(&attributes, std::size_t{256} * 1024);
+  pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
+  if (pthread_t thread{}; pthread_create(&thread, &attributes, run, task.get()) == 0)
+    std::ignore = task.release();
+  pthread_attr_destroy(&attributes);
+  return task ? Lookup{} : lookups_[host] = lookup;
 }
 
 void CheckLoop::acquire(const void* owner, std::function<void()> start) {

@@ -3,17 +3,18 @@
 // Threads: the io_context's, which must not run after this is destroyed.
 #pragma once
 
-#include <gossipod/loop.h>
-
 #include <asio/io_context.hpp>
 #include <asio/steady_timer.hpp>
 #include <cstddef>
 #include <functional>
+#include <future>
 #include <list>
+#include <map>
 #include <memory>
 #include <set>
 #include <utility>
 
+#include "app/net/socket_address.h"
 #include "app/os/leftovers.h"
 
 struct ssl_ctx_st;
@@ -22,11 +23,14 @@ namespace gossipod::app {
 
 class CheckLoop {
  public:
+  using Lookup = std::shared_future<Result<std::vector<SocketAddress>>>;
+
   explicit CheckLoop(asio::io_context& io);
 
   [[nodiscard]] asio::io_context& io() { return io_; }
-  // The same loop, for the library's resolver.
-  [[nodiscard]] Loop& resolver_loop();
+  // Asks the system's resolver on a thread, or shares a lookup that is still running. Asio's
+  // resolver would run all lookups in turn, and wait for them at exit. Invalid without a thread.
+  [[nodiscard]] Lookup look_up(const std::string& host);
   [[nodiscard]] Leftovers& leftovers() { return leftovers_; }
   // Null until the first HTTPS check sets it.
   [[nodiscard]] std::shared_ptr<ssl_ctx_st>& tls_context() { return tls_context_; }
@@ -41,7 +45,7 @@ class CheckLoop {
   void start_next();
 
   asio::io_context& io_;
-  std::unique_ptr<Loop> resolver_loop_;
+  std::map<std::string, Lookup> lookups_;
   Leftovers leftovers_;
   std::shared_ptr<ssl_ctx_st> tls_context_;
   const std::size_t runs_max_;

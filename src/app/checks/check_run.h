@@ -4,6 +4,7 @@
 // make_shared. Once it has finished or is cancelled, it no longer uses the CheckLoop.
 #pragma once
 
+#include <algorithm>
 #include <asio/steady_timer.hpp>
 #include <chrono>
 #include <cstddef>
@@ -75,6 +76,11 @@ class CheckRun : public std::enable_shared_from_this<CheckRun> {
   }
   [[nodiscard]] Duration elapsed() const { return std::chrono::steady_clock::now() - started_; }
   [[nodiscard]] Duration time_left() const { return timeout_ - elapsed(); }
+  // Polls less often as the run takes longer.
+  [[nodiscard]] Duration poll_pause() const {
+    return std::min(time_left(), std::clamp<Duration>(elapsed() / 4, std::chrono::milliseconds{1},
+                                                      std::chrono::seconds{1}));
+  }
   [[nodiscard]] std::string timeout_text() const {
     return "timed out after " + to_text(check_.timeout);
   }

@@ -36,12 +36,6 @@ class CommandCheck final : public CheckRun {
     std::string tail;
   };
 
-  // Polls less often as the run takes longer.
-  [[nodiscard]] Duration poll_pause() const {
-    return std::min(time_left(), std::clamp<Duration>(elapsed() / 4, std::chrono::milliseconds{1},
-                                                      std::chrono::seconds{1}));
-  }
-
   void begin() override {
     constexpr std::size_t survivors_max = 3;
     // A run that is just dying may still hold a lock or a port.

@@ -1,7 +1,5 @@
 #include "app/checks/tcp_check.h"
 
-#include <algorithm>
-#include <chrono>
 #include <tuple>
 #include <utility>
 
@@ -16,28 +14,24 @@ void TcpCheck::begin() {
   } else if (const auto address = Endpoint::from_ip(target_.host, target_.port)) {
     addresses_.push_back(*address);
   }
-  addresses_.empty() ? look_up() : connect_next();
+  addresses_.empty() ? await(loop_.look_up(target_.host)) : connect_next();
 }
 
 void TcpCheck::stop() {
-  lookup_.reset();
   std::error_code ignored;
   std::ignore = socket_.close(ignored);
 }
 
-// Asio's resolver would run all lookups in turn on one thread, and wait for them at exit.
-void TcpCheck::look_up() {
-  runtime::Question question;
-  question.host = target_.host;
-  question.port = target_.port;
-  question.timeout = std::min<Duration>(check_.timeout, std::chrono::hours{1});
-  const auto on_answer = [this, self = shared_from_this()](runtime::Resolver::Answer answer) {
-    lookup_.reset();
-    if (!answer) return finish({.output = "lookup " + target_.host + ": " + answer.error().detail});
-    addresses_ = *std::move(answer);
-    connect_next();
-  };
-  lookup_ = runtime::resolve(loop_.resolver_loop(), question, on_answer);
+void TcpCheck::await(const CheckLoop::Lookup& lookup) {
+  if (!lookup.valid()) return finish({.output = "lookup " + target_.host + ": out of threads"});
+  if (lookup.wait_for(Duration{}) != std::future_status::ready) {
+    if (time_left() > Duration{}) return after(poll_pause(), [this, lookup] { await(lookup); });
+    return finish({.output = "lookup " + target_.host + ": " + timeout_text()});
+  }
+  if (!lookup.get()) return finish({.output = lookup.get().error().detail});
+  for (const SocketAddress& found : *lookup.get())
+    addresses_.push_back({found.endpoint().value_or(Endpoint{}).ip, target_.port});
+  connect_next();
 }
 
 void TcpCheck::connect_next() {

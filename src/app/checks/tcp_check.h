@@ -6,12 +6,10 @@
 
 #include <asio/generic/stream_protocol.hpp>
 #include <cstddef>
-#include <memory>
 #include <string>
 #include <vector>
 
 #include "app/checks/check_run.h"
-#include "runtime/resolver/resolver.h"
 
 namespace gossipod::app {
 
@@ -32,11 +30,10 @@ class TcpCheck : public CheckRun {
   Socket socket_{loop_.io()};
 
  private:
-  void look_up();
+  void await(const CheckLoop::Lookup& lookup);
   void connect_next();
   [[nodiscard]] std::string failure_of(std::error_code error, const Socket::endpoint_type& peer);
 
-  std::unique_ptr<runtime::Resolver> lookup_;
   std::vector<Endpoint> addresses_;
   std::size_t tried_ = 0;
   std::string first_failure_;

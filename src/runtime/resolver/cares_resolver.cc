@@ -27,8 +27,10 @@ constexpr Duration other_family_timeout = std::chrono::milliseconds{300};
 // The absolute names to try for `host`, or none to leave the search to c-ares. Unlike glibc, c-ares
 // gives up at a search domain whose server fails, and it does not reveal the domains.
 std::vector<std::string> search_list(const std::string& host) {
-  if (host.ends_with('.') || std::getenv("LOCALDOMAIN") || std::getenv("RES_OPTIONS")) return {};
-  const std::string text = read_regular_file("/etc/resolv.conf", 1 << 20).value_or("");
+  if (host.ends_with('.')) return {};
+  std::string text = read_regular_file("/etc/resolv.conf", 1 << 20).value_or("");
+  if (const char* domains = std::getenv("LOCALDOMAIN")) text.append("\nsearch . ").append(domains);
+  if (const char* options = std::getenv("RES_OPTIONS")) text.append("\noptions ").append(options);
   std::vector<std::string> names;
   int ndots = 1;
   for (std::string_view rest = text; !rest.empty();) {
@@ -36,15 +38,16 @@ std::vector<std::string> search_list(const std::string& host) {
     const auto words = list_items(line.substr(0, line.find_first_of("#;")));
     if (words.size() < 2) continue;
     const bool is_search = words[0] == "search" || words[0] == "domain";
-    if (is_search) names.clear();
+    if (is_search) names = {host + '.'};
     for (std::string_view word : std::span{words}.subspan(1)) {
       if (word.starts_with("ndots:")) ndots = parse_number<int>(word.substr(6)).value_or(ndots);
       if (word.ends_with('.')) word.remove_suffix(1);
       if (is_search && !word.empty()) names.push_back(host + '.' + std::string{word} + '.');
     }
   }
-  const bool as_is_first = std::ranges::count(host, '.') >= ndots;
-  if (!names.empty()) names.insert(as_is_first ? names.begin() : names.end(), host + '.');
+  // The name itself comes last if it has few dots.
+  if (!names.empty() && std::ranges::count(host, '.') < ndots)
+    std::ranges::rotate(names, names.begin() + 1);
   return names;
 }
 
@@ -107,13 +110,19 @@ class HostResolver final : public Resolver {
   // Runs in a c-ares callback, so it must not call c-ares.
   static void on_answer(void* argument, int status, int, ares_addrinfo* found) {
     Search& search = *static_cast<Search*>(argument);
-    search.is_due = status != ARES_SUCCESS && search.next < search.owner.names_.size();
-    search.owner.take(status, found);
+    search.owner.take(search, status, found);
     if (found != nullptr) ares_freeaddrinfo(found);
   }
 
-  void take(int status, const ares_addrinfo* found) {
+  // Only the first name that has an address of either family counts; later ones are other hosts.
+  void take(Search& search, int status, const ares_addrinfo* found) {
     --pending_;
+    if (search.next > names_.size()) return;
+    if (status == ARES_SUCCESS && search.next < names_.size()) {
+      names_.resize(search.next);
+      addresses_ = {};
+    }
+    search.is_due = search.next < names_.size();
     // "Not found" for one family is less informative than an error for the other.
     const bool weak = status == ARES_ENODATA || status == ARES_ENOTFOUND;
     if (status != ARES_SUCCESS && (!status_ || !weak)) status_ = status;
@@ -125,7 +134,8 @@ class HostResolver final : public Resolver {
 
   void settle() {
     for (Search* search : {&v4_, &v6_}) {
-      while (std::exchange(search->is_due, false)) ask(names_[search->next++], *search);
+      while (std::exchange(search->is_due, false) && search->next < names_.size())
+        ask(names_[search->next++], *search);
     }
     if (channel_.failed()) return finish(*channel_.failed());
     const TimePoint now = loop_.now();

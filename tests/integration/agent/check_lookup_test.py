@@ -1,6 +1,7 @@
-"""check_lookup_test.py [PART OF A NAME]: host names in checks, with a private DNS server in network
-and mount namespaces."""
+"""check_lookup_test.py [PART OF A NAME]: host names in checks and seeds, with a private DNS server
+in network and mount namespaces."""
 
+import os
 import socket
 import subprocess
 import sys
@@ -10,6 +11,7 @@ from pathlib import Path
 from check_cases import outputs, spread, wait_for_output
 from service_agent import ServiceCase
 from support import sandbox
+from support.agents import OURS
 from support.names_server import NamesServer
 from support.runner import run
 from support.waiting import PATIENCE, wait_until
@@ -34,24 +36,44 @@ class Lookups(ServiceCase):
         return server
 
     def test_each_address_is_tried_and_an_unknown_name_fails(self):
-        server = NamesServer(port=53)
-        self.addCleanup(server.close)
-        server.set_hosts({"web.test": ["127.0.0.2", "127.0.0.1", "127.0.0.3"]})
+        self.names({"web.test": ["127.0.0.2", "127.0.0.1", "127.0.0.3"]})
         a = self.agent("web.test", "absent.test", timeout="1m")
-        expected = [f"connected to web.test:{self.port}",
-                    "lookup absent.test: there is no such host name"]
-        wait_until(lambda: outputs(a) == expected, lambda: outputs(a))
+        wait_until(lambda: all(outputs(a)), lambda: outputs(a))
+        self.assertEqual(outputs(a)[0], f"connected to web.test:{self.port}")
+        self.assertRegex(outputs(a)[1], "^lookup absent.test: ")
 
-    def test_the_search_passes_the_root_and_a_domain_that_the_server_refuses(self):
+    def names(self, hosts):
         server = NamesServer(port=53)
         self.addCleanup(server.close)
-        server.set_hosts({"web.test": ["127.0.0.1"]})
-        for search, host in ((". test", "web"), ("other.example test", "web"),
-                             ("a.test .", "web.test"), ("a.test .", "web.test.")):
+        server.set_hosts(hosts)
+
+    def join(self, host, port, **variables):
+        """Returns the report of a node that has `host` as its seed."""
+        done = subprocess.run(
+            [OURS, "node", "--bind=[::]:0", "--advertise=127.0.0.1", "--json"],
+            input=f"join {host}:{port}\nquit\n", env=os.environ | variables, text=True,
+            capture_output=True, timeout=PATIENCE, check=False)
+        return done.stdout + done.stderr
+
+    def test_a_seeds_search_passes_the_root_and_a_domain_that_the_server_refuses(self):
+        self.names({"web.test": ["127.0.0.7"], "dock": ["127.0.0.7"]})
+        for search, host, variables in (
+                (". test", "web", {}), ("other.example test", "web", {}), (".", "dock", {}),
+                ("a.test .", "web.test", {}), ("a.test .", "web.test.", {}),
+                ("other.example test", "web", {"RES_OPTIONS": "timeout:2"}),
+                ("a.test", "web", {"LOCALDOMAIN": "other.example test"})):
             self.configure(f"search {search}", "options ndots:5")
-            a = self.agent(host, timeout="1m")
-            wait_until(lambda a=a: outputs(a) != [""], "the check")
-            self.assertRegex(outputs(a)[0], "^connected to web", search)
+            self.assertIn("127.0.0.7:1", self.join(host, 1, **variables), search)
+
+    def test_the_other_address_family_of_a_later_search_domain_is_another_host(self):
+        self.names({"web.a.test": ["127.0.0.7"], "web.b.test": ["::1"]})
+        self.configure("search a.test b.test")
+        other = self.enterContext(socket.create_server(("::1", 0), family=socket.AF_INET6))
+        self.port = other.getsockname()[1]
+        wait_for_output(self.agent("web", timeout="1m"), "refused")
+        report = self.join("web", 1)
+        self.assertIn("127.0.0.7:1", report)
+        self.assertNotIn("[::1]:1", report)
 
     def test_a_hanging_lookup_times_out(self):
         self.silent_server()
