@@ -1,5 +1,5 @@
 set(sources
-  framed/connection_pool.cc framed/eviction.cc framed/framed_link.cc framed/packet_connection.cc
+  framed/connection_pool.cc framed/framed_link.cc framed/packet_connection.cc
   posix/arrival_stamps.cc posix/batches.cc posix/entropy.cc posix/file_attributes.cc
   posix/fork_guard.cc posix/fork_mark.cc posix/keyring_file.cc posix/netlink_routes.cc
   posix/new_socket.cc posix/plain_routes.cc posix/read_file.cc posix/ready_flag.cc

@@ -3,6 +3,8 @@
 #include <malloc.h>
 #include <pthread.h>
 
+#include <tuple>
+
 #include "app/net/on_io.h"
 
 namespace gossipod::app {

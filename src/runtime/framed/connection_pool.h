@@ -25,13 +25,15 @@
 #include "base/reporter.h"
 #include "base/rng.h"
 #include "runtime/framed/dial_pacer.h"
-#include "runtime/framed/eviction.h"
 #include "runtime/framed/packet_connection.h"
 #include "runtime/transport_context.h"
 #include "wire/little_endian.h"
 #include "wire/packet_frame.h"
 
 namespace gossipod::runtime {
+
+// How much a connection is needed. A full pool evicts the lowest first.
+enum class Need : std::uint8_t { none, idle, busy, regular, loses_packets, now };
 
 // The datagrams with which the two ends of a fallback connection test whether UDP works again.
 // They are as long as the datagrams that a path must carry, and never reach the protocol.
