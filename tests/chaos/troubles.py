@@ -21,6 +21,8 @@ LONG_PAUSE = 20
 SHORT_PAUSE = 3
 # Who is away for longer may be suspected, and for 5.2 s more be removed.
 NOTICED = 3
+# The default refused_timeout: a killed process of ours that takes longer to return is reported.
+CRASH_NOTICED = 0.3
 # Until a suspicion that began in trouble is over: 31 s without anybody who confirms it.
 SETTLE = (5, 35)
 
@@ -99,6 +101,7 @@ class Stories:
         marks = self.cluster.marks()
         metas = {}
         away = set()  # too long for the others not to notice: a machine that has no time for us
+        crashed = set()
         for number in range(self.members):
             node = self.cluster.nodes[number]
             metas[node.name] = f"version 2 of {number}"
@@ -108,10 +111,17 @@ class Stories:
             again = self.cluster.start(number, meta=metas[node.name])
             marks[again] = 0
             self.cluster.join(number)
-            if time.monotonic() - start > NOTICED:
+            took = time.monotonic() - start
+            if took > NOTICED:
                 away.add(number)
+            elif took > CRASH_NOTICED and node.ours:
+                crashed.add(number)
             self._pass(self._seconds("restarts"))
-        return self._ended(marks, lambda line, witness, about: about in away, meta=metas)
+
+        def excused(line, _witness, about):
+            is_old_process = line.get("meta") != metas[line["node"]]
+            return about in away or (about in crashed and is_old_process)
+        return self._ended(marks, excused, meta=metas)
 
     def pauses(self):
         """Two are stopped for 20 s, two others for 3 s; one of each kind if there are two. Those
