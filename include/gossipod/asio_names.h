@@ -8,6 +8,8 @@
 // both.
 #pragma once
 
+#include <exception>  // Asio 1.22 uses it without including it
+
 #ifdef GOSSIPOD_BOOST_ASIO
 
 #if !__has_include(<boost/version.hpp>)
