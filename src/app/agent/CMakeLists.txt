@@ -1,22 +1,23 @@
 # `gossipod agent`.
 gossipod_app_sources(agent
-  agent.cc agent_command.cc joiner.cc rotation_guard.cc tag_keeper.cc unit_status.cc
+  agent.cc joiner.cc rotation_guard.cc tag_keeper.cc unit_status.cc
   config/state_files.cc scripts/event_filter.cc scripts/event_script.cc scripts/journal_format.cc
   scripts/known_instances.cc scripts/script_journal.cc scripts/script_queue.cc
   scripts/script_run.cc scripts/scripts.cc log/console.cc log/fact_log.cc log/log.cc
   log/readings.cc log/syslog.cc log/telemetry.cc mdns/discovery.cc mdns/dns_message.cc
   mdns/mdns_service.cc rpc/connection.cc rpc/records.cc rpc/request_reader.cc rpc/server.cc
   rpc/session.cc rpc/state_watch.cc rpc/value_buffer.cc
-  COLD reload_settings.cc config/adjustments.cc config/admission.cc config/command_line.cc
-       config/config_file.cc config/config_sources.cc config/default_paths.cc
-       config/environment.cc config/key_store.cc config/listeners.cc config/member_keys.cc
+  COLD agent_command.cc reload_settings.cc config/adjustments.cc config/admission.cc
+       config/command_line.cc config/config_file.cc config/config_sources.cc
+       config/default_paths.cc config/environment.cc config/key_store.cc
+       config/listeners.cc config/member_keys.cc
        config/node_setup.cc config/problems.cc config/removed_keys.cc config/setting_table.cc
        config/settings.cc config/tag_store.cc config/validation.cc)
 gossipod_app_sources(agent_services
-  config/json_file.cc services/drain_keeper.cc services/drain_server.cc services/local_services.cc
-  services/maintenance.cc services/maintenance_file.cc services/neighbours.cc
-  services/service_tags.cc
-  COLD config/consul_keys.cc config/service_config.cc)
+  config/json_file.cc services/drain_server.cc services/neighbours.cc
+  COLD services/drain_keeper.cc services/local_services.cc services/maintenance.cc
+       services/maintenance_file.cc services/service_tags.cc config/consul_keys.cc
+       config/service_config.cc)
 gossipod_app_sources(catalog
   view/view_driver.cc view/view_machine.cc catalog/directory.cc catalog/dispatcher.cc
   catalog/event_log.cc catalog/member_json.cc catalog/notice_queue.cc catalog/service_catalog.cc

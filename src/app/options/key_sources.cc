@@ -23,7 +23,7 @@ namespace gossipod::app {
 namespace {
 
 constexpr std::size_t file_bytes_max = 1 << 16;
-constexpr const char* variable = "GOSSIPOD_KEY";
+constexpr const char* key_variable = "GOSSIPOD_KEY";
 constexpr const char* credentials = "CREDENTIALS_DIRECTORY";
 constexpr auto secret_flags =
     std::to_array<std::string_view>({"key", "encrypt", "install", "use", "remove", "rpc-auth"});
@@ -101,8 +101,8 @@ Result<GivenKeys> gather_keys(std::span<const std::string> lists,
   }
   if (!lists.empty() || !files.empty()) return all.take();
 
-  if (const char* list = std::getenv(variable)) {
-    if (auto added = all.add_list(variable, list); !added) return added.error();
+  if (const char* list = std::getenv(key_variable)) {
+    if (auto added = all.add_list(key_variable, list); !added) return added.error();
   } else if (const char* folder = std::getenv(credentials)) {
     const std::string path = std::string{folder} + "/gossipod.key";
     if (access(path.c_str(), F_OK) != 0)
@@ -117,7 +117,7 @@ void erase_variable(const char* name) {
   unsetenv(name);
 }
 
-void forget_key_variable() { erase_variable(variable); }
+void forget_key_variable() { erase_variable(key_variable); }
 
 std::vector<std::string> take_arguments(int argc, char** argv) {
   std::vector<std::string> words{argv + 1, argv + argc};
