@@ -79,11 +79,14 @@ class Lookups(ServiceCase):
         self.silent_server()
         wait_for_output(self.agent("web.test", timeout="200ms"), "timed out")
 
-    def test_a_hanging_lookup_delays_neither_other_lookups_nor_a_stop(self):
+    def test_a_hanging_lookup_delays_no_other_lookup_reload_or_stop(self):
         server = self.silent_server()
         a = self.agent("web.test", "LOCALHOST", timeout="1h")  # /etc/hosts has the second name
         server.recv(512)
         wait_until(lambda: outputs(a) == ["", f"connected to LOCALHOST:{self.port}"],
+                   lambda: outputs(a))
+        a.reload(spread([{"tcp": f"127.0.0.1:{self.port}"}]))
+        wait_until(lambda: outputs(a) == [f"connected to 127.0.0.1:{self.port}"],
                    lambda: outputs(a))
         self.assertEqual(a.stop(), 0)
 
