@@ -38,9 +38,10 @@ class Lookups(ServiceCase):
     def test_each_address_is_tried_and_an_unknown_name_fails(self):
         self.names({"web.test": ["127.0.0.2", "127.0.0.1", "127.0.0.3"]})
         a = self.agent("web.test", "absent.test", timeout="1m")
+        expected = [f"connected to web.test:{self.port}",
+                    "lookup absent.test: Name or service not known"]
         wait_until(lambda: all(outputs(a)), lambda: outputs(a))
-        self.assertEqual(outputs(a)[0], f"connected to web.test:{self.port}")
-        self.assertRegex(outputs(a)[1], "^lookup absent.test: ")
+        self.assertEqual(outputs(a), expected)
 
     def names(self, hosts):
         server = NamesServer(port=53)
