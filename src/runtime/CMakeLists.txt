@@ -24,7 +24,7 @@ endif()
 if(GOSSIPOD_WITH_CARES)
   list(APPEND sources
     resolver/ares_channel.cc resolver/cares_resolver.cc resolver/service_resolver.cc
-    resolver/srv_query.cc)
+    resolver/srv_query.cc resolver/system_files.cc)
   list(APPEND links PkgConfig::cares)
 else()
   list(APPEND sources resolver/no_resolver.cc)

@@ -11,14 +11,11 @@
 #include <gossipod/reactor.h>
 #include <sys/socket.h>
 
-#include <array>
 #include <atomic>
 #include <cstddef>
 #include <cstdint>
 #include <ctime>
-#include <functional>
 #include <memory>
-#include <span>
 #include <string>
 #include <vector>
 

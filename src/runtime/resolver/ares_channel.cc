@@ -6,6 +6,8 @@
 #include <chrono>
 #include <utility>
 
+#include "runtime/resolver/system_files.h"
+
 namespace gossipod::runtime {
 namespace {
 
@@ -33,8 +35,8 @@ Error to_error(const std::string& host, int status) {
   }
 }
 
-std::optional<Error> AresChannel::open(const char* sources, bool search) {
-  std::string lookups{sources};
+std::optional<Error> AresChannel::open(bool search) {
+  std::string lookups = "b";
   const Duration pause =
       std::clamp<Duration>(question_.timeout / tries, milliseconds{50}, retry_interval);
   ares_options options{};
@@ -46,9 +48,10 @@ std::optional<Error> AresChannel::open(const char* sources, bool search) {
   const int given = ARES_OPT_LOOKUPS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB;
   int status = ares_init_options(&channel_, &options, given | (search ? 0 : ARES_OPT_DOMAINS));
   if (status != ARES_SUCCESS) channel_ = nullptr;
-  if (status == ARES_SUCCESS && !question_.servers.empty()) {
+  const auto servers = question_.servers.empty() ? name_servers() : question_.servers;
+  if (status == ARES_SUCCESS && !servers.empty()) {
     std::string list;
-    for (const Endpoint& server : question_.servers) list += to_string(server) + ',';
+    for (const Endpoint& server : servers) list += to_string(server) + ',';
     list.pop_back();
     status = ares_set_servers_ports_csv(channel_, list.c_str());
   }

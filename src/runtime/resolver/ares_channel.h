@@ -35,8 +35,8 @@ class AresChannel {
   AresChannel(const AresChannel&) = delete;
   AresChannel& operator=(const AresChannel&) = delete;
 
-  // `sources` is "f" for the hosts file or "b" for DNS. `search` applies the search domains.
-  [[nodiscard]] std::optional<Error> open(const char* sources, bool search = true);
+  // The channel asks DNS only. `search` applies the search domains.
+  [[nodiscard]] std::optional<Error> open(bool search = true);
   // Unwatches the sockets and cancels pending queries.
   void close();
   [[nodiscard]] ares_channel get() const { return channel_; }

@@ -5,16 +5,12 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstdlib>
 #include <optional>
 #include <utility>
 
-#include "base/text.h"
-#include "runtime/posix/read_file.h"
-#include "runtime/resolver/address_list.h"
 #include "runtime/resolver/ares_channel.h"
-#include "runtime/resolver/resolver.h"
 #include "runtime/resolver/service_resolver.h"
+#include "runtime/resolver/system_files.h"
 #include "runtime/resolver/telling.h"
 #include "runtime/sockets/address.h"
 
@@ -24,33 +20,6 @@ namespace {
 // How long to wait for the second address family after the first has resolved.
 constexpr Duration other_family_timeout = std::chrono::milliseconds{300};
 
-// The absolute names to try for `host`, or none to leave the search to c-ares. Unlike glibc, c-ares
-// gives up at a search domain whose server fails, and it does not reveal the domains.
-std::vector<std::string> search_list(const std::string& host) {
-  if (host.ends_with('.')) return {};
-  std::string text = read_regular_file("/etc/resolv.conf", 1 << 20).value_or("");
-  if (const char* domains = std::getenv("LOCALDOMAIN")) text.append("\nsearch . ").append(domains);
-  if (const char* options = std::getenv("RES_OPTIONS")) text.append("\noptions ").append(options);
-  std::vector<std::string> names;
-  int ndots = 1;
-  for (std::string_view rest = text; !rest.empty();) {
-    const std::string_view line = take_until(rest, '\n');
-    const auto words = list_items(line.substr(0, line.find_first_of("#;")));
-    if (words.size() < 2) continue;
-    const bool is_search = words[0] == "search" || words[0] == "domain";
-    if (is_search) names = {host + '.'};
-    for (std::string_view word : std::span{words}.subspan(1)) {
-      if (word.starts_with("ndots:")) ndots = parse_number<int>(word.substr(6)).value_or(ndots);
-      if (word.ends_with('.')) word.remove_suffix(1);
-      if (is_search && !word.empty()) names.push_back(host + '.' + std::string{word} + '.');
-    }
-  }
-  // The name itself comes last if it has few dots.
-  if (!names.empty() && std::ranges::count(host, '.') < ndots)
-    std::ranges::rotate(names, names.begin() + 1);
-  return names;
-}
-
 class HostResolver final : public Resolver {
  public:
   HostResolver(Loop& loop, const Question& question, Done done)
@@ -58,13 +27,7 @@ class HostResolver final : public Resolver {
         question_{question},
         completion_{std::move(done)},
         channel_{loop, question, [this] { settle(); }} {
-    if (find_in_hosts_file()) return;
-    names_ = search_list(question_.host);
-    if (!open("b")) return;
-    if (names_.empty()) names_ = {question_.host};
-    v4_.is_due = true;
-    v6_.is_due = !question_.only_v4;
-    settle();
+    start();
   }
 
  private:
@@ -73,29 +36,18 @@ class HostResolver final : public Resolver {
     HostResolver& owner;
     int family;
     std::size_t next = 0;
-    bool is_due = false;
+    bool is_waiting = false;
   };
 
-  // Returns false after reporting an error.
-  bool open(const char* sources) {
-    const auto error = channel_.open(sources, names_.empty());
-    deadline_ = loop_.now() + question_.timeout;
-    if (error) finish(*error);
-    return !error;
-  }
-
-  // Returns true if the lookup is complete. A hosts file entry overrides DNS for both families.
-  bool find_in_hosts_file() {
-    if (!open("f")) return true;
-    Search both{*this, AF_UNSPEC};
-    ask(question_.host, both);
-    channel_.close();
-    if (addresses_.empty()) {
-      status_.reset();
-      return false;
-    }
-    finish(addresses_.take(question_.v4_first));
-    return true;
+  // An entry in the hosts file overrides DNS for both families.
+  void start() {
+    addresses_ = find_in_hosts_file(question_);
+    if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
+    names_ = search_list(question_.host);
+    if (const auto error = channel_.open(names_.empty())) return finish(*error);
+    if (names_.empty()) names_ = {question_.host};
+    if (question_.only_v4) v6_.next = names_.size();
+    settle();
   }
 
   void ask(const std::string& name, Search& search) {
@@ -103,7 +55,7 @@ class HostResolver final : public Resolver {
     hints.ai_family = search.family;
     hints.ai_socktype = SOCK_STREAM;
     hints.ai_flags = ARES_AI_NOSORT;  // sorting opens a socket for each address
-    ++pending_;
+    search.is_waiting = true;
     ares_getaddrinfo(channel_.get(), name.c_str(), nullptr, &hints, &on_answer, &search);
   }
 
@@ -116,13 +68,12 @@ class HostResolver final : public Resolver {
 
   // Only the first name that has an address of either family counts; later ones are other hosts.
   void take(Search& search, int status, const ares_addrinfo* found) {
-    --pending_;
+    search.is_waiting = false;
     if (search.next > names_.size()) return;
     if (status == ARES_SUCCESS && search.next < names_.size()) {
       names_.resize(search.next);
       addresses_ = {};
     }
-    search.is_due = search.next < names_.size();
     // "Not found" for one family is less informative than an error for the other.
     const bool weak = status == ARES_ENODATA || status == ARES_ENOTFOUND;
     if (status != ARES_SUCCESS && (!status_ || !weak)) status_ = status;
@@ -134,13 +85,13 @@ class HostResolver final : public Resolver {
 
   void settle() {
     for (Search* search : {&v4_, &v6_}) {
-      while (std::exchange(search->is_due, false) && search->next < names_.size())
+      while (!search->is_waiting && search->next < names_.size())
         ask(names_[search->next++], *search);
     }
     if (channel_.failed()) return finish(*channel_.failed());
     const TimePoint now = loop_.now();
     const bool late = now >= deadline_;
-    if (pending_ > 0 && !late) {
+    if ((v4_.is_waiting || v6_.is_waiting) && !late) {
       if (!addresses_.empty()) deadline_ = std::min(deadline_, now + other_family_timeout);
       return channel_.wait(deadline_);
     }
@@ -158,10 +109,9 @@ class HostResolver final : public Resolver {
   Telling completion_;
   std::vector<std::string> names_;
   Search v4_{*this, AF_INET}, v6_{*this, AF_INET6};
-  int pending_ = 0;
   AddressList addresses_;
   std::optional<int> status_;  // the error to report
-  TimePoint deadline_ = never;
+  TimePoint deadline_ = loop_.now() + question_.timeout;
   AresChannel channel_;  // destroyed first, because that runs callbacks
 };
 

@@ -31,7 +31,7 @@ class ServiceResolver final : public Resolver {
         alarm_{loop, [this](TimePoint) { finish(); }},
         query_{[this](int status, const auto& records) { take(status, records); }},
         channel_{loop, question, [this] { settle(); }} {
-    error_ = channel_.open("b");
+    error_ = channel_.open();
     if (error_) {
       finish();
       return;

@@ -88,6 +88,12 @@ TEST_F(Resolving, AsksTheHostsFileFirst) {
   }
 }
 
+TEST_F(Resolving, AnAddressIsItsOwnAnswer) {
+  const auto told = answer(question("10.0.0.7"));
+  ASSERT_TRUE(told && *told);
+  EXPECT_EQ(**told, std::vector{*Endpoint::from_ip("10.0.0.7", 7946)});
+}
+
 TEST_F(Resolving, GivesTheHostsOfAService) {
   dns.set("a.test", {"10.0.0.1", "fd00::1"});
   dns.set("b.test", {"10.0.0.2"});
