@@ -10,7 +10,11 @@
 namespace gossipod::app {
 
 // A run has up to four descriptors.
-CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {}
+CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {
+#ifdef M_ARENA_MAX
+  mallopt(M_ARENA_MAX, 4);  // otherwise each lookup's thread takes 64 MiB of address space
+#endif
+}
 
 CheckLoop::Lookup CheckLoop::look_up(const std::string& host) {
   std::erase_if(lookups_, [](const auto& each) {
@@ -24,13 +28,9 @@ CheckLoop::Lookup CheckLoop::look_up(const std::string& host) {
     (*std::unique_ptr<Task>{static_cast<Task*>(argument)})();
     return nullptr;
   };
-  // By default, each thread would take 8 MiB of address space for a stack and 64 MiB for a heap.
-#ifdef M_ARENA_MAX
-  mallopt(M_ARENA_MAX, 4);
-#endif
   pthread_attr_t attributes;
   pthread_attr_init(&attributes);
-  pthread_attr_setstacksize(&attributes, std::size_t{256} * 1024);
+  pthread_attr_setstacksize(&attributes, std::size_t{256} * 1024);  // instead of 8 MiB
   pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
   if (pthread_t thread{}; pthread_create(&thread, &attributes, run, task.get()) == 0)
     std::ignore = task.release();

@@ -29,7 +29,8 @@ class CheckLoop {
 
   [[nodiscard]] asio::io_context& io() { return io_; }
   // Asks the system's resolver on a thread, or shares a lookup that is still running. Asio's
-  // resolver would run all lookups in turn, and wait for them at exit. Invalid without a thread.
+  // resolver would run all lookups in turn, and wait for them at exit. The result is not
+  // valid() if no thread could be started.
   [[nodiscard]] Lookup look_up(const std::string& host);
   [[nodiscard]] Leftovers& leftovers() { return leftovers_; }
   // Null until the first HTTPS check sets it.

@@ -5,6 +5,7 @@
 #include <boost/beast/http/buffer_body.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <cstdint>
+#include <span>
 #include <utility>
 
 #include "app/checks/check.h"
@@ -17,15 +18,36 @@ namespace {
 constexpr std::size_t response_header_bytes_max = std::size_t{60} * 1024;
 constexpr std::string_view no_final_status = "the response has no final HTTP status";
 
+// Some servers pad a chunk's size with blanks, which Beast rejects. This pads it with zeros.
+void pad_chunk_size(std::span<char> bytes) {
+  const std::string_view text{bytes};
+  const std::size_t first = text.find_first_not_of("\r\n");
+  const std::size_t blanks = text.find_first_not_of("0123456789abcdefABCDEF", first);
+  const std::size_t end = text.find_first_not_of(" \t", blanks);
+  if (end == std::string_view::npos || text[end] != '\r' || first == blanks) return;
+  std::fill(&bytes[first], std::move_backward(&bytes[first], &bytes[blanks], &bytes[end]), '0');
+}
+
 }  // namespace
 
 struct HttpResponse::Parser : boost::beast::http::response_parser<boost::beast::http::buffer_body> {
+  // Called with each chunk's size.
+  void operator()(std::uint64_t size, boost::beast::string_view, boost::beast::error_code&) {
+    chunk_rest = size;
+    has_last_chunk = size == 0;
+  }
+  [[nodiscard]] bool is_finished() const { return is_done() || has_invalid_trailer; }
+
+  std::uint64_t chunk_rest = 0;
+  bool has_last_chunk = false, has_invalid_trailer = false;
 };
 
 HttpResponse::HttpResponse(bool is_head) : is_head_{is_head} {}
 HttpResponse::~HttpResponse() = default;
 
-bool HttpResponse::is_complete() const { return error_.empty() && parser_ && parser_->is_done(); }
+bool HttpResponse::is_complete() const {
+  return error_.empty() && parser_ && parser_->is_finished();
+}
 
 std::string HttpResponse::summary() const {
   if (status_ < 200) return {};
@@ -54,12 +76,13 @@ void HttpResponse::on_header_line(std::string line) {
   header_bytes_ += line.size() + 2;
   if (parser_) {
     const std::string field = lower_case(line) + "\r\n";
-    if (field.starts_with("transfer-encoding:") && field.contains("chunked")) coding_ = field;
+    if (field.starts_with("transfer-encoding:") && field.contains("chunked")) is_chunked_ = true;
     if (field.starts_with("content-length:")) lengths_ += field;
     has_fields_ = !line.empty() && (has_fields_ || line.contains(':'));
     if (!line.empty()) return;
-    unparsed_ += (coding_.empty() ? lengths_ : coding_) + "\r\n";
-    coding_ = lengths_ = {};
+    unparsed_ += std::exchange(is_chunked_, false) ? "transfer-encoding: chunked\r\n\r\n"
+                                                   : lengths_ + "\r\n";
+    lengths_ = {};
     parse();
     if (status_ < 200) parser_.reset();  // skips an interim response
     return;
@@ -68,6 +91,7 @@ void HttpResponse::on_header_line(std::string line) {
   parser_->header_limit(UINT32_MAX);
   parser_->body_limit(UINT64_MAX);
   parser_->skip(is_head_);
+  parser_->on_chunk_header(*parser_);
   unparsed_ = line + " \r\n";
   status_line_ = std::move(line);
   parse();
@@ -78,16 +102,21 @@ void HttpResponse::on_header_line(std::string line) {
 void HttpResponse::parse() {
   std::array<char, response_header_bytes_max> body;
   boost::beast::error_code error;
-  std::string_view rest = unparsed_;
-  while (!rest.empty() && !error && error_.empty() && !parser_->is_done()) {
+  std::span<char> rest = unparsed_;
+  while (!rest.empty() && !error && error_.empty() && !parser_->is_finished()) {
+    if (parser_->is_header_done() && parser_->chunked() && parser_->chunk_rest == 0)
+      pad_chunk_size(rest);
     auto& room = parser_->get().body() = {.data = body.data(), .size = body.size()};
     const boost::asio::const_buffer input{rest.data(), std::min(rest.size(), body.size())};
-    rest.remove_prefix(parser_->put(input, error));
-    body_.append(body.data(),
-                 std::min(body.size() - room.size, check_output_bytes_max - body_.size()));
+    rest = rest.subspan(parser_->put(input, error));
+    const std::size_t size = body.size() - room.size;
+    parser_->chunk_rest -= size;
+    body_.append(body.data(), std::min(size, check_output_bytes_max - body_.size()));
   }
   unparsed_.erase(0, unparsed_.size() - rest.size());
-  if (error && (error != boost::beast::http::error::need_more || unparsed_.size() > body.size()))
+  const bool is_invalid = error && error != boost::beast::http::error::need_more;
+  parser_->has_invalid_trailer |= is_invalid && parser_->has_last_chunk;  // which does not matter
+  if (!parser_->is_finished() && (is_invalid || unparsed_.size() > body.size()))
     error_ = "the response is invalid: " + error.message();
 }
 

@@ -34,8 +34,8 @@ class HttpResponse {
   std::unique_ptr<Parser> parser_;  // null before each status line
   unsigned status_ = 0;
   std::size_t header_bytes_ = 0;
-  bool has_fields_ = false;
-  std::string line_, coding_, lengths_, unparsed_, status_line_, body_, error_;
+  bool has_fields_ = false, is_chunked_ = false;
+  std::string line_, lengths_, unparsed_, status_line_, body_, error_;
 };
 
 }  // namespace gossipod::app

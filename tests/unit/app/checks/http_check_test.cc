@@ -99,10 +99,11 @@ TEST(HttpCheck, SkipsInterimResponses) {
 }
 
 TEST(HttpCheck, ToleratesMalformedAndConflictingFields) {
-  for (const std::string fields : {"Content-Length: 9\r\nTransfer-Encoding: chunked",
-                                   "Transfer-Encoding: chunked\r\nContent-Length: 9",
-                                   "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked",
-                                   "X Y : a\r\nTransfer-Encoding: chunked"}) {
+  for (const std::string fields :
+       {"Content-Length: 9\r\nTransfer-Encoding: chunked",
+        "Transfer-Encoding: chunked\r\nContent-Length: 9",
+        "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked",
+        "Transfer-Encoding: chunked, chunked", "X Y : a\r\nTransfer-Encoding: chunked"}) {
     const std::string header = "HTTP/1.1 200 OK\r\n" + fields + "\r\n";
     EXPECT_EQ(check_server(header + "\r\n2\r\nok\r\n0\r\n\r\n"), "ok") << fields;
     EXPECT_NE(check_server(header + "\r\n2\r\nok\r\n"), "ok") << fields;
@@ -131,6 +132,7 @@ TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
   for (const std::string& rest :
        {large, std::string{"Content-Ty"}, std::string{"A: b\r\n"}, chunked, chunked + "2\r\nok\r\n",
         chunked + "ok\r\n", chunked + "1\r\nok\r\n0\r\n\r\n", std::string{"Content-Length: 2\r\n"},
+        chunked + " \r\n\r\n", chunked + "0 0\r\n\r\n", chunked + "0\r\nA: b\r\n",
         std::string{"Content-Length: -1\r\n\r\n"}}) {
     EXPECT_NE(check_server(ok + rest).find("received so far: HTTP/1.1 200 OK"), std::string::npos)
         << rest.substr(0, 60);
@@ -148,6 +150,21 @@ TEST(HttpResponse, MayArriveInPiecesOfAnySize) {
     for (std::size_t at = 0; at < text.size(); at += piece) response.add(text.substr(at, piece));
     EXPECT_TRUE(response.is_complete()) << piece << response.error();
     EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\nok") << piece;
+  }
+}
+
+TEST(HttpResponse, ChunkSizesMayBePaddedAndTheTrailerMayHaveAnyField) {
+  const std::string_view text =
+      "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+      "a  \r\n1 \r\n2 \r\n3 \r\n2\t\r\nok\r\n0 \r\nContent-Length: 12\r\n\r\n";
+  for (std::size_t piece = 1; piece <= text.size(); ++piece) {
+    HttpResponse response{false};
+    for (std::size_t at = 0; at < text.size(); at += piece) {
+      EXPECT_FALSE(response.is_complete()) << piece;
+      response.add(text.substr(at, piece));
+    }
+    EXPECT_TRUE(response.is_complete()) << piece << response.error();
+    EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\n1 \r\n2 \r\n3 ok") << piece;
   }
 }
 
