@@ -11,9 +11,9 @@
 #include <string>
 #include <vector>
 
-#include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_options.h"
+#include "app/node/presenter.h"
 #include "app/options/cli.h"
 #include "app/os/line_buffer.h"
 #include "app/text/text.h"
@@ -90,12 +90,12 @@ void check_console(const std::vector<std::string>& lines) {
   parts.loop = loop;
   auto node = Gossipod::start(*config, std::move(parts));
   GOSSIPOD_ASSERT(node);
-  const JsonLines presenter;
-  NodeConsole console{*node, presenter, nowhere()};
+  const auto presenter = make_json_lines();
+  NodeConsole console{*node, *presenter, nowhere()};
   for (const std::string& line : lines) {
     if (!console.obey(line)) break;
     GOSSIPOD_ASSERT(node->members().size() <= 1);  // none: it has left
-    const std::string answer = presenter.failed(line, line);
+    const std::string answer = presenter->failed(line, line);
     GOSSIPOD_ASSERT(is_utf8(answer) && answer.find('\n') == answer.size() - 1);
   }
 }

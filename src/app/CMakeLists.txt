@@ -62,7 +62,7 @@ function(gossipod_app_sources group)
   set(sources ${app_UNPARSED_ARGUMENTS})
   if(gossipod_merged)
     target_sources(gossipod_app_cold PRIVATE ${app_COLD})
-    if(group MATCHES "^(agent|checks|services)$")
+    if(group MATCHES "^(agent|services)$")
       set(group agent)
     else()
       set(group json)
@@ -77,7 +77,7 @@ endfunction()
 gossipod_app_sources(commands
   node/json_lines.cc node/node_command.cc node/node_console.cc node/node_start.cc
   node/people_lines.cc node/trace_observer.cc
-  COLD reference.cc options/flag_hint.cc options/flags.cc options/front_ends.cc
+  COLD options/flag_hint.cc options/flags.cc options/front_ends.cc
        options/help_page.cc options/key_sources.cc node/node_options.cc demo/demo.cc
        demo/demo_cluster.cc demo/demo_guest.cc)
 gossipod_app_sources(common

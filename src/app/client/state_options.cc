@@ -4,7 +4,6 @@
 #include <unistd.h>
 
 #include <cerrno>
-#include <format>
 #include <system_error>
 #include <utility>
 

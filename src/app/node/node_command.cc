@@ -15,7 +15,6 @@
 #include <thread>
 #include <utility>
 
-#include "app/node/json_lines.h"
 #include "app/node/node_console.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
@@ -57,8 +56,8 @@ class EventPrinter final : public EventHandler {
 };
 
 std::unique_ptr<Presenter> make_presenter(bool json) {
-  if (json) return std::make_unique<JsonLines>();
-  return std::make_unique<PeopleLines>(supports_colour(STDOUT_FILENO));
+  if (json) return make_json_lines();
+  return make_people_lines(supports_colour(STDOUT_FILENO));
 }
 
 enum class End : std::uint8_t { quit, asked };

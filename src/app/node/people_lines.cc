@@ -100,6 +100,169 @@ std::vector<std::string> shown_changes(const StateChanged& change) {
   return lines;
 }
 
+class PeopleLines final : public Presenter {
+ public:
+  explicit PeopleLines(bool coloured) : coloured_{coloured} {}
+
+  [[nodiscard]] std::string ready(const Member& self) const override {
+    return news("ready", good, std::format("{}  {}", escaped(self.name), to_string(self.endpoint)));
+  }
+
+  [[nodiscard]] std::string gathered(std::size_t members) const override {
+    return news("gathered", good, std::format("ready at {} members", members));
+  }
+
+  [[nodiscard]] std::string event(const Event& event) const override {
+    const std::string who = std::format("{}  {}", padded(escaped(event.member.name), name_width),
+                                        padded(to_string(event.member.endpoint), address_width));
+    const std::string by =
+        event.by.empty() ? "" : std::format("  reported by {}", escaped(event.by));
+    std::string rest;
+    switch (event.kind) {
+      case Event::Kind::message:
+        rest = shown_message(event);
+        break;
+      case Event::Kind::state_changed:
+        for (const std::string& line : shown_changes(event.state))
+          rest +=
+              news("state", calm, padded(escaped(event.state.member), name_width) + "  " + line);
+        return rest;
+      case Event::Kind::refuted:
+        rest = std::format("this node is alive, incarnation {}{}", event.member.incarnation.value(),
+                           by);
+        break;
+      case Event::Kind::conflict:
+        rest = std::format("{}  also claimed by {}", who, to_string(event.other));
+        break;
+      case Event::Kind::isolated:
+        rest = "no other member responds: this node is partitioned, or all others have failed";
+        break;
+      case Event::Kind::reconnected:
+        rest = "this node is no longer isolated";
+        break;
+      case Event::Kind::missed:
+        rest = event.from == Endpoint{}
+                   ? std::format("{} messages: the event queue was full", event.missed)
+                   : std::format("{} messages from {}", event.missed, to_string(event.from));
+        break;
+      default:
+        rest = who + shown_metadata(event.member.metadata) + by;
+        rest.erase(rest.find_last_not_of(' ') + 1);
+        break;
+    }
+    return news(to_string(event.kind), colour_of(event.kind), rest);
+  }
+
+  [[nodiscard]] std::string joined(const Result<JoinReport>& report) const override {
+    if (!report) return problem("join", report.error());
+    std::string text =
+        news("joined", good,
+             std::format("{} of {} seeds responded", report->contacted(), report->seeds.size()));
+    for (const JoinReport::Seed& seed : report->seeds) {
+      if (seed.error) text += problem(escaped(seed.address), *seed.error);
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string members(std::span<const Member> members) const override {
+    return members_table(members, coloured_);
+  }
+
+  [[nodiscard]] std::string sent(const Result<void>& result) const override {
+    return result ? news("sent", calm, "") : problem("send", result.error());
+  }
+
+  [[nodiscard]] std::string pinged(std::string_view node,
+                                   const Result<Duration>& round_trip) const override {
+    if (!round_trip) return problem("ping", round_trip.error());
+    const std::chrono::duration<double, std::milli> ms = *round_trip;
+    return news("pinged", good, std::format("{}  {:.3f} ms", escaped(node), ms.count()));
+  }
+
+  [[nodiscard]] std::string left(const Result<void>& result) const override {
+    return result ? news("left", calm, "the cluster has been notified")
+                  : problem("leave", result.error());
+  }
+
+  [[nodiscard]] std::string stats(const Stats& stats) const override {
+    std::string text = std::format(
+        "health score {} (0 is healthy), {} queued broadcasts, {} TCP connections, I/O backend {}\n"
+        "members: {} alive, {} suspect, {} dead, {} left\n",
+        stats.health_score, stats.queue_length, stats.streams_open, stats.body, stats.members_alive,
+        stats.members_suspect, stats.members_dead, stats.members_left);
+    if (stats.isolated != 0) text += "isolated: no other member responds\n";
+    for_each_metric(stats, [&](const Metric& metric) {
+      if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
+      text += std::format("{:<26} {:>12}\n", metric.name, metric.value);
+    });
+    return text;
+  }
+
+  [[nodiscard]] std::string keys(std::span<const std::vector<std::uint8_t>> keys) const override {
+    if (keys.empty()) return "no keys: encryption is disabled\n";
+    std::string text;
+    for (const auto& key : keys) {
+      text += std::format("{}{}\n", to_base64(key), text.empty() ? "  (primary)" : "");
+    }
+    return text;
+  }
+
+  [[nodiscard]] std::string removed(std::string_view node,
+                                    const Result<void>& result) const override {
+    return result ? news("removed", calm, escaped(node)) : problem("remove", result.error());
+  }
+
+  [[nodiscard]] std::string state(std::string_view node, const State& state) const override {
+    std::string text = std::format("{}: version {}, {} keys, {} bytes\n", escaped(node),
+                                   state.stamp().version, state.size(), state.bytes());
+    for (const StateEntry entry : state) text += shown_entry(entry) + "\n";
+    return text;
+  }
+
+  [[nodiscard]] std::string trace(const Fact& fact) const override {
+    std::string_view message;
+    std::string_view peer;
+    std::string_view about;
+    std::string rest;
+    for (const auto& [name, value] : fact.fields) {
+      if (const auto* text = std::get_if<std::string_view>(&value)) {
+        (name == "message" ? message : name == "peer" ? peer : about) = *text;
+      } else if (const auto* number = std::get_if<std::uint64_t>(&value)) {
+        if (name != "piggyback") {
+          rest += std::format("  {} {}", name, *number);
+        } else if (*number != 0) {
+          rest += "  piggyback";
+        }
+      }
+    }
+    if (!about.empty()) rest = "  " + padded(escaped(about), name_width) + rest;
+    return news(
+        fact.id == Fact::Id::message_sent ? "sent to" : "got from", calm,
+        std::format("{}  {}{}", padded(peer, address_width), padded(message, words_width), rest));
+  }
+
+  [[nodiscard]] std::string failed(std::string_view command, std::string_view why) const override {
+    return news("error", bad, std::format("{}: {}", escaped(command), escaped(why)));
+  }
+
+ private:
+  [[nodiscard]] std::string news(std::string_view kind, Colour colour,
+                                 std::string_view rest) const {
+    const auto now = std::chrono::system_clock::now();
+    const auto second = std::chrono::floor<std::chrono::seconds>(now);
+    const auto fraction = std::chrono::duration_cast<std::chrono::milliseconds>(now - second);
+    return std::format(
+        "{}.{:03}  {}  {}\n", local_time("%H:%M:%S", std::chrono::system_clock::to_time_t(second)),
+        fraction.count(), painted(std::format("{:<8}", kind), colour, coloured_), rest);
+  }
+
+  [[nodiscard]] std::string problem(std::string_view what, const Error& error) const {
+    return news("error", bad, std::format("{}: {}", what, escaped(to_string(error))));
+  }
+
+  bool coloured_;
+};
+
 }  // namespace
 
 std::string members_table(std::span<const Member> members, bool coloured) {
@@ -128,154 +291,8 @@ std::string members_table(std::span<const Member> members, bool coloured) {
   return table;
 }
 
-std::string PeopleLines::news(std::string_view kind, Colour colour, std::string_view rest) const {
-  const auto now = std::chrono::system_clock::now();
-  const auto second = std::chrono::floor<std::chrono::seconds>(now);
-  const auto fraction = std::chrono::duration_cast<std::chrono::milliseconds>(now - second);
-  return std::format(
-      "{}.{:03}  {}  {}\n", local_time("%H:%M:%S", std::chrono::system_clock::to_time_t(second)),
-      fraction.count(), painted(std::format("{:<8}", kind), colour, coloured_), rest);
-}
-
-std::string PeopleLines::problem(std::string_view what, const Error& error) const {
-  return news("error", bad, std::format("{}: {}", what, escaped(to_string(error))));
-}
-
-std::string PeopleLines::ready(const Member& self) const {
-  return news("ready", good, std::format("{}  {}", escaped(self.name), to_string(self.endpoint)));
-}
-
-std::string PeopleLines::gathered(std::size_t members) const {
-  return news("gathered", good, std::format("ready at {} members", members));
-}
-
-std::string PeopleLines::event(const Event& event) const {
-  const std::string who = std::format("{}  {}", padded(escaped(event.member.name), name_width),
-                                      padded(to_string(event.member.endpoint), address_width));
-  const std::string by = event.by.empty() ? "" : std::format("  reported by {}", escaped(event.by));
-  std::string rest;
-  switch (event.kind) {
-    case Event::Kind::message:
-      rest = shown_message(event);
-      break;
-    case Event::Kind::state_changed:
-      for (const std::string& line : shown_changes(event.state))
-        rest += news("state", calm, padded(escaped(event.state.member), name_width) + "  " + line);
-      return rest;
-    case Event::Kind::refuted:
-      rest =
-          std::format("this node is alive, incarnation {}{}", event.member.incarnation.value(), by);
-      break;
-    case Event::Kind::conflict:
-      rest = std::format("{}  also claimed by {}", who, to_string(event.other));
-      break;
-    case Event::Kind::isolated:
-      rest = "no other member responds: this node is partitioned, or all others have failed";
-      break;
-    case Event::Kind::reconnected:
-      rest = "this node is no longer isolated";
-      break;
-    case Event::Kind::missed:
-      rest = event.from == Endpoint{}
-                 ? std::format("{} messages: the event queue was full", event.missed)
-                 : std::format("{} messages from {}", event.missed, to_string(event.from));
-      break;
-    default:
-      rest = who + shown_metadata(event.member.metadata) + by;
-      rest.erase(rest.find_last_not_of(' ') + 1);
-      break;
-  }
-  return news(to_string(event.kind), colour_of(event.kind), rest);
-}
-
-std::string PeopleLines::joined(const Result<JoinReport>& report) const {
-  if (!report) return problem("join", report.error());
-  std::string text =
-      news("joined", good,
-           std::format("{} of {} seeds responded", report->contacted(), report->seeds.size()));
-  for (const JoinReport::Seed& seed : report->seeds) {
-    if (seed.error) text += problem(escaped(seed.address), *seed.error);
-  }
-  return text;
-}
-
-std::string PeopleLines::members(std::span<const Member> members) const {
-  return members_table(members, coloured_);
-}
-
-std::string PeopleLines::sent(const Result<void>& result) const {
-  return result ? news("sent", calm, "") : problem("send", result.error());
-}
-
-std::string PeopleLines::pinged(std::string_view node, const Result<Duration>& round_trip) const {
-  if (!round_trip) return problem("ping", round_trip.error());
-  const std::chrono::duration<double, std::milli> ms = *round_trip;
-  return news("pinged", good, std::format("{}  {:.3f} ms", escaped(node), ms.count()));
-}
-
-std::string PeopleLines::left(const Result<void>& result) const {
-  return result ? news("left", calm, "the cluster has been notified")
-                : problem("leave", result.error());
-}
-
-std::string PeopleLines::stats(const Stats& stats) const {
-  std::string text = std::format(
-      "health score {} (0 is healthy), {} queued broadcasts, {} TCP connections, I/O backend {}\n"
-      "members: {} alive, {} suspect, {} dead, {} left\n",
-      stats.health_score, stats.queue_length, stats.streams_open, stats.body, stats.members_alive,
-      stats.members_suspect, stats.members_dead, stats.members_left);
-  if (stats.isolated != 0) text += "isolated: no other member responds\n";
-  for_each_metric(stats, [&](const Metric& metric) {
-    if (metric.kind != Metric::Kind::counter || metric.value == 0) return;
-    text += std::format("{:<26} {:>12}\n", metric.name, metric.value);
-  });
-  return text;
-}
-
-std::string PeopleLines::keys(std::span<const std::vector<std::uint8_t>> keys) const {
-  if (keys.empty()) return "no keys: encryption is disabled\n";
-  std::string text;
-  for (const auto& key : keys) {
-    text += std::format("{}{}\n", to_base64(key), text.empty() ? "  (primary)" : "");
-  }
-  return text;
-}
-
-std::string PeopleLines::removed(std::string_view node, const Result<void>& result) const {
-  return result ? news("removed", calm, escaped(node)) : problem("remove", result.error());
-}
-
-std::string PeopleLines::state(std::string_view node, const State& state) const {
-  std::string text = std::format("{}: version {}, {} keys, {} bytes\n", escaped(node),
-                                 state.stamp().version, state.size(), state.bytes());
-  for (const StateEntry entry : state) text += shown_entry(entry) + "\n";
-  return text;
-}
-
-std::string PeopleLines::trace(const Fact& fact) const {
-  std::string_view message;
-  std::string_view peer;
-  std::string_view about;
-  std::string rest;
-  for (const auto& [name, value] : fact.fields) {
-    if (const auto* text = std::get_if<std::string_view>(&value)) {
-      (name == "message" ? message : name == "peer" ? peer : about) = *text;
-    } else if (const auto* number = std::get_if<std::uint64_t>(&value)) {
-      if (name != "piggyback") {
-        rest += std::format("  {} {}", name, *number);
-      } else if (*number != 0) {
-        rest += "  piggyback";
-      }
-    }
-  }
-  if (!about.empty()) rest = "  " + padded(escaped(about), name_width) + rest;
-  return news(
-      fact.id == Fact::Id::message_sent ? "sent to" : "got from", calm,
-      std::format("{}  {}{}", padded(peer, address_width), padded(message, words_width), rest));
-}
-
-std::string PeopleLines::failed(std::string_view command, std::string_view why) const {
-  return news("error", bad, std::format("{}: {}", escaped(command), escaped(why)));
+std::unique_ptr<Presenter> make_people_lines(bool coloured) {
+  return std::make_unique<PeopleLines>(coloured);
 }
 
 }  // namespace gossipod::app

@@ -8,6 +8,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
@@ -37,5 +38,7 @@ class Presenter {
   [[nodiscard]] virtual std::string failed(std::string_view command,
                                            std::string_view why) const = 0;
 };
+
+[[nodiscard]] std::unique_ptr<Presenter> make_json_lines();
 
 }  // namespace gossipod::app

@@ -17,7 +17,6 @@
 #include <utility>
 
 #include "app/checks/health_watch.h"
-#include "app/node/json_lines.h"
 #include "app/node/node_start.h"
 #include "app/node/people_lines.h"
 #include "app/node/trace_observer.h"
@@ -72,9 +71,9 @@ class QuietLines final : public Presenter {
 };
 
 std::unique_ptr<Presenter> make_quiet_presenter(const NodeOptions& options) {
-  if (options.json) return std::make_unique<JsonLines>();
+  if (options.json) return make_json_lines();
   if (!options.trace) return std::make_unique<QuietLines>();
-  return std::make_unique<PeopleLines>(supports_colour(STDERR_FILENO));
+  return make_people_lines(supports_colour(STDERR_FILENO));
 }
 
 int report_start_failure(const std::string& command, int error) {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <system_error>
 
 #include "app/text/text.h"
 

@@ -1,5 +1,5 @@
 // The lines that scripts rely on: kinds and fields, as docs/command.md lists them.
-#include "app/node/json_lines.h"
+#include "app/node/presenter.h"
 
 #include <gtest/gtest.h>
 
@@ -26,7 +26,8 @@ Json parsed_line(const std::string& text, std::string_view kind) {
   return json;
 }
 
-const JsonLines lines{};
+const auto json_lines = make_json_lines();
+const Presenter& lines = *json_lines;
 const Error trouble{Errc::timed_out, "join", "nobody answered"};
 
 TEST(JsonLines, NewsOfMembers) {

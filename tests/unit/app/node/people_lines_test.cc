@@ -48,36 +48,36 @@ TEST(PeopleLines, ColoursAreOnlyAdded) {
     coloured.erase(at, coloured.find('m', at) - at + 1);
   }
   EXPECT_EQ(coloured, members_table(members, false));
-  const PeopleLines plain{false};
-  EXPECT_EQ(plain.event(event_of(Event::Kind::dead)).find('\x1b'), std::string::npos);
+  const auto plain = make_people_lines(false);
+  EXPECT_EQ(plain->event(event_of(Event::Kind::dead)).find('\x1b'), std::string::npos);
 }
 
 TEST(PeopleLines, NewsStandInColumns) {
-  const PeopleLines lines{false};
-  EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::join))),
+  const auto lines = make_people_lines(false);
+  EXPECT_EQ(rest_of(lines->event(event_of(Event::Kind::join))),
             "join      b                 10.0.0.1:7946          \"role\"\n");
   Event event = event_of(Event::Kind::suspect, "longer");
   event.by = "c";
-  EXPECT_EQ(rest_of(lines.event(event)),
+  EXPECT_EQ(rest_of(lines->event(event)),
             "suspect   longer            10.0.0.1:7946          \"role\"  reported by c\n");
-  EXPECT_EQ(rest_of(lines.removed("b", {})), "removed   b\n");
+  EXPECT_EQ(rest_of(lines->removed("b", {})), "removed   b\n");
 }
 
 TEST(PeopleLines, Isolation) {
-  const PeopleLines lines{false};
-  EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::isolated))),
+  const auto lines = make_people_lines(false);
+  EXPECT_EQ(rest_of(lines->event(event_of(Event::Kind::isolated))),
             "isolated  no other member responds: "
             "this node is partitioned, or all others have failed\n");
-  EXPECT_EQ(rest_of(lines.event(event_of(Event::Kind::reconnected))),
+  EXPECT_EQ(rest_of(lines->event(event_of(Event::Kind::reconnected))),
             "reconnected  this node is no longer isolated\n");
   Stats stats;
-  EXPECT_EQ(lines.stats(stats).find("isolated"), std::string::npos);
+  EXPECT_EQ(lines->stats(stats).find("isolated"), std::string::npos);
   stats.isolated = 1;
-  EXPECT_NE(lines.stats(stats).find("\nisolated: "), std::string::npos);
+  EXPECT_NE(lines->stats(stats).find("\nisolated: "), std::string::npos);
 }
 
 TEST(PeopleLines, NobodysBytesReachTheTerminal) {
-  const PeopleLines lines{false};
+  const auto lines = make_people_lines(false);
   const std::string nasty = "x\x1b[31m\n";
   Event event = event_of(Event::Kind::conflict, nasty);
   event.member.metadata = nasty;
@@ -85,23 +85,23 @@ TEST(PeopleLines, NobodysBytesReachTheTerminal) {
   event.by = nasty;
   for (const auto kind : {Event::Kind::join, Event::Kind::message, Event::Kind::conflict}) {
     event.kind = kind;
-    const std::string line = lines.event(event);
+    const std::string line = lines->event(event);
     EXPECT_EQ(line.find('\x1b'), std::string::npos);
     EXPECT_EQ(std::count(line.begin(), line.end(), '\n'), 1);
   }
   const Traced traced{Fact::Id::message_received, "PING", nasty, "sequence", 1, false};
-  EXPECT_EQ(lines_of(lines.trace(traced.fact)).size(), 1u);
+  EXPECT_EQ(lines_of(lines->trace(traced.fact)).size(), 1u);
   EXPECT_EQ(lines_of(members_table(std::vector{event.member}, false)).size(), 2u);
 }
 
 TEST(PeopleLines, Traces) {
-  const PeopleLines lines{false};
+  const auto lines = make_people_lines(false);
   const Traced suspect{Fact::Id::message_sent, "BROADCAST SUSPECT", "b", "incarnation", 3, true};
-  EXPECT_EQ(rest_of(lines.trace(suspect.fact)),
+  EXPECT_EQ(rest_of(lines->trace(suspect.fact)),
             "sent to   10.0.0.1:7946          BROADCAST SUSPECT  b                 incarnation 3  "
             "piggyback\n");
   const Traced ack{Fact::Id::message_received, "ACK", "", "sequence", 7, false};
-  EXPECT_EQ(rest_of(lines.trace(ack.fact)),
+  EXPECT_EQ(rest_of(lines->trace(ack.fact)),
             "got from  10.0.0.1:7946          ACK                sequence 7\n");
 }
 

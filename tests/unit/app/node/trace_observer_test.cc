@@ -11,7 +11,7 @@
 #include <memory>
 #include <thread>
 
-#include "app/node/json_lines.h"
+#include "app/node/presenter.h"
 #include "unit/app/node/said.h"
 
 namespace gossipod::app {
@@ -43,14 +43,14 @@ class TracePipe : public testing::Test {
   }
 
   std::array<int, 2> ends_{-1, -1};
-  const JsonLines lines_{};
+  const std::unique_ptr<Presenter> lines_ = make_json_lines();
   const Traced ping_{Fact::Id::message_sent, "PING", "b", "sequence", 1, false};
 };
 
 TEST_F(TracePipe, AllIsWrittenBeforeTheEnd) {
   {
     Output output{ends_[1]};
-    TraceObserver observer{Fact::Level::warning, lines_, output};
+    TraceObserver observer{Fact::Level::warning, *lines_, output};
     EXPECT_EQ(observer.level(), Fact::Level::trace);
     for (int i = 0; i < 10; ++i) observer.on_log_record(ping_.fact);
   }
@@ -59,12 +59,12 @@ TEST_F(TracePipe, AllIsWrittenBeforeTheEnd) {
 }
 
 TEST_F(TracePipe, WhatNobodyReadsInTimeIsCountedNotWaitedFor) {
-  const std::size_t line = lines_.trace(ping_.fact).size();
+  const std::size_t line = lines_->trace(ping_.fact).size();
   const std::size_t more_than_fits = TraceObserver::waiting_bytes_max / line * 2;
   std::string text;
   {
     Output output{ends_[1]};
-    auto observer = std::make_unique<TraceObserver>(Fact::Level::warning, lines_, output);
+    auto observer = std::make_unique<TraceObserver>(Fact::Level::warning, *lines_, output);
     // Returns, though the pipe is full and nobody reads.
     for (std::size_t i = 0; i < more_than_fits; ++i) observer->on_log_record(ping_.fact);
     std::thread reader{[&] { text = read_all(); }};
