@@ -107,6 +107,13 @@ function(gossipod_test name)
   foreach(used IN LISTS test_USES)
     target_link_libraries(${name} PRIVATE gossipod_${used})
   endforeach()
+  # The linker keeps the first copy of an inline function. Sanitizers make the test's unoptimised
+  # copies very slow, so the layers that simulations use most come first.
+  if(GOSSIPOD_SANITIZE AND test_USES MATCHES "swim|session|serf|cluster")
+    foreach(layer base wire swim)
+      target_link_options(${name} PRIVATE $<TARGET_OBJECTS:gossipod_${layer}_objects>)
+    endforeach()
+  endif()
   # The output has only failures, so that a shortened log shows them. tools/ran.py reads the XML.
   set(report --gtest_brief=1 --gtest_output=xml:${PROJECT_BINARY_DIR}/gtest/${name})
   if(test_BODIES)

@@ -38,13 +38,17 @@ endif()
 
 # ccache, where it is installed. Precompiled headers need the sloppiness; the folder and -g would
 # otherwise keep another clone from finding what this one compiled. So would the locale, which a
-# bare system does not set.
+# bare system does not set. ccache does not recognise GCC behind a wrapper script, and would then
+# never reuse a precompiled header. Huge pages make Clang a tenth faster.
 find_program(GOSSIPOD_CCACHE ccache)
 mark_as_advanced(GOSSIPOD_CCACHE)
 if(PROJECT_IS_TOP_LEVEL AND GOSSIPOD_CCACHE AND NOT DEFINED CMAKE_CXX_COMPILER_LAUNCHER)
   set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=1
     CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime,locale
-    ${GOSSIPOD_CCACHE})
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 ${GOSSIPOD_CCACHE})
+  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+    list(INSERT CMAKE_CXX_COMPILER_LAUNCHER 1 CCACHE_COMPILERTYPE=gcc)
+  endif()
 endif()
 
 if(GOSSIPOD_EXAMPLES OR GOSSIPOD_TESTS)

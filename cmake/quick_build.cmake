@@ -11,12 +11,13 @@ option(GOSSIPOD_QUICK_BUILD "Precompiled headers for tests, joined sources" ON)
 set(gossipod_merged OFF)
 if(GOSSIPOD_QUICK_BUILD AND NOT (GOSSIPOD_TESTS OR GOSSIPOD_FUZZ OR GOSSIPOD_SANITIZE))
   set(gossipod_merged ON)
-  if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
-    # The first skips garbage collections below 512 MiB, which these units exceed anyway. The second
-    # keeps an unoptimised build from emitting a function for each std::move and std::forward.
-    target_compile_options(gossipod_options INTERFACE
-      "$<$<COMPILE_LANGUAGE:CXX>:--param=ggc-min-heapsize=524288;-ffold-simple-inlines>")
-  endif()
+  # Keeps an unoptimised build from emitting a function for each std::move and std::forward.
+  target_compile_options(gossipod_options INTERFACE
+    $<$<COMPILE_LANG_AND_ID:CXX,GNU>:-ffold-simple-inlines>)
+endif()
+if(GOSSIPOD_QUICK_BUILD)  # skips garbage collections below 512 MiB, which most units exceed anyway
+  target_compile_options(gossipod_options INTERFACE
+    $<$<COMPILE_LANG_AND_ID:CXX,GNU>:--param=ggc-min-heapsize=524288>)
 endif()
 
 # Only the release preset sets this, so a packager's optimisation level applies to all code.

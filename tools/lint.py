@@ -218,6 +218,7 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
     libgcc = subprocess.run(["g++", "-print-libgcc-file-name"], capture_output=True, text=True,
                             check=True).stdout
     library = f"--extra-arg=--gcc-install-dir={os.path.dirname(libgcc)}"
+    huge_pages = os.environ | {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}  # a tenth faster
     headers = git(root, "ls-files", "*.h").stdout.splitlines()
     passed = folder / "passed"
     passed.mkdir(exist_ok=True)
@@ -235,7 +236,7 @@ def clang_tidy(root: Path, names: list[str]) -> bool:
         stamp = passed / state.hexdigest()
         if stamp.exists():
             return ""
-        done = subprocess.run([tool, "--quiet", file, library, *how], cwd=root,
+        done = subprocess.run([tool, "--quiet", file, library, *how], cwd=root, env=huge_pages,
                               capture_output=True, text=True, check=False)
         if done.returncode == 0:
             stamp.touch()

@@ -14,13 +14,12 @@ if(NOT GOSSIPOD_SANITIZE)
 
   set(projects ${run_python} ${here}/first_projects_test.py ${PROJECT_BINARY_DIR})
   add_test(NAME first_projects COMMAND ${projects} Installed)
-  add_test(NAME packages_cache_fetched COMMAND ${projects} Fetched.test_cache)
+  add_test(NAME builds_cache COMMAND ${projects} Fetched.test_cache)
   add_test(NAME builds_tutorial COMMAND ${projects} Fetched.test_tutorial)
-  set_tests_properties(first_projects packages_cache_fetched builds_tutorial PROPERTIES
+  set_tests_properties(first_projects builds_cache builds_tutorial PROPERTIES
     TIMEOUT 900 ENVIRONMENT CXX=${CMAKE_CXX_COMPILER})
   set_tests_properties(first_projects PROPERTIES LABELS integration)
-  set_tests_properties(packages_cache_fetched PROPERTIES LABELS packages)
-  set_tests_properties(builds_tutorial PROPERTIES LABELS builds)
+  set_tests_properties(builds_cache builds_tutorial PROPERTIES LABELS builds)
 
   add_test(NAME packages_install_clang COMMAND ${installed} --compiler clang++-22
     Install.test_cmake_shared Install.test_cmake_static)
