@@ -8,6 +8,7 @@
 #include <optional>
 #include <utility>
 
+#include "runtime/resolver/address_list.h"
 #include "runtime/resolver/ares_channel.h"
 #include "runtime/resolver/service_resolver.h"
 #include "runtime/resolver/system_files.h"
@@ -39,10 +40,11 @@ class HostResolver final : public Resolver {
     bool is_waiting = false;
   };
 
-  // An entry in the hosts file overrides DNS for both families.
+  // An entry in the hosts file overrides DNS for both families, even if it is 0.0.0.0.
   void start() {
-    addresses_ = find_in_hosts_file(question_);
-    if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
+    const std::vector<Endpoint> listed = find_in_hosts_file(question_);
+    for (const Endpoint& address : listed) addresses_.add(address);
+    if (!listed.empty()) return settle();
     names_ = search_list(question_.host);
     if (const auto error = channel_.open(names_.empty())) return finish(*error);
     if (names_.empty()) names_ = {question_.host};

@@ -1,5 +1,6 @@
 #include "runtime/resolver/system_files.h"
 
+#include <algorithm>
 #include <cstdlib>
 #include <span>
 
@@ -11,9 +12,11 @@ namespace {
 
 using Words = std::span<const std::string_view>;
 
-// Passes the first word of each line of the file and of `more`, and the words that follow it.
-void for_each_line(const char* path, const std::string& more, const auto& visit) {
-  const std::string text = read_regular_file(path, std::size_t{1} << 28).value_or("") + more;
+bool is_space(char c) { return static_cast<unsigned char>(c) <= ' '; }
+
+// Passes the first word of each line of resolv.conf and of `more`, and the words that follow it.
+void for_each_setting(const std::string& more, const auto& visit) {
+  const std::string text = read_regular_file("/etc/resolv.conf", 1 << 20).value_or("") + more;
   for (std::string_view rest = text; !rest.empty();) {
     const std::string_view line = take_until(rest, '\n');
     const auto words = list_items(line.substr(0, line.find_first_of("#;")));
@@ -23,16 +26,23 @@ void for_each_line(const char* path, const std::string& more, const auto& visit)
 
 }  // namespace
 
-AddressList find_in_hosts_file(const Question& question) {
+std::vector<Endpoint> find_in_hosts_file(const Question& question) {
   const std::string host = lower_case(question.host);
-  AddressList found;
+  std::vector<Endpoint> found;
   const auto add = [&](std::string_view ip) {
-    if (const auto address = Endpoint::from_ip(ip, question.port)) found.add(*address);
+    if (const auto address = Endpoint::from_ip(ip, question.port)) found.push_back(*address);
   };
   add(host);  // an SRV record may name an address
-  for_each_line("/etc/hosts", {}, [&](std::string_view ip, Words names) {
-    if (std::ranges::contains(names, host, lower_case)) add(ip);
-  });
+  // A blocklist has too many lines to split them all on the protocol thread.
+  const std::string text = lower_case(read_regular_file("/etc/hosts", 1 << 28).value_or(""));
+  for (std::size_t at = 0; (at = text.find(host, at + 1)) != std::string::npos;) {
+    const char after = text[at + host.size()];
+    if (!is_space(text[at - 1]) || (!is_space(after) && after != '#')) continue;
+    std::string_view before = std::string_view{text}.substr(0, at);
+    before.remove_prefix(before.rfind('\n') + 1);
+    if (const auto words = list_items(before); !words.empty() && !before.contains('#'))
+      add(words[0]);
+  }
   if (found.empty() && ('.' + host).ends_with(".localhost"))  // RFC 6761
     std::ranges::for_each(std::array{"127.0.0.1", "::1"}, add);
   return found;
@@ -45,7 +55,7 @@ std::vector<std::string> search_list(const std::string& host) {
   if (const char* options = std::getenv("RES_OPTIONS")) more.append("\noptions ").append(options);
   std::vector<std::string> names;
   int ndots = 1;
-  for_each_line("/etc/resolv.conf", more, [&](std::string_view key, Words values) {
+  for_each_setting(more, [&](std::string_view key, Words values) {
     const bool is_search = key == "search" || key == "domain";
     if (is_search) names = {host + '.'};
     for (std::string_view word : values) {
@@ -60,14 +70,13 @@ std::vector<std::string> search_list(const std::string& host) {
   return names;
 }
 
-std::vector<Endpoint> name_servers() {
-  std::vector<Endpoint> servers;
-  for_each_line("/etc/resolv.conf", {}, [&](std::string_view key, Words values) {
+std::string name_servers() {
+  std::string list;
+  for_each_setting({}, [&](std::string_view key, Words values) {
     if (key != "nameserver") return;
-    servers.push_back(Endpoint::from_ip(values[0], 53).value_or(Endpoint{}));
+    for (const std::string_view value : values) list.append(list.empty() ? "" : ",").append(value);
   });
-  if (std::ranges::contains(servers, Endpoint{})) servers.clear();
-  return servers;
+  return list;
 }
 
 }  // namespace gossipod::runtime

@@ -80,19 +80,22 @@ class Lookups(ServiceCase):
     def test_a_malformed_setting_does_not_hide_the_name_server(self):
         self.names({"web.test": ["127.0.0.7"]}, host="127.0.0.53")
         for line, variables in (("", {"LOCALDOMAIN": ""}), ("", {"RES_OPTIONS": ""}),
-                                ("search ,", {})):
+                                ("search ,", {}), ("nameserver [::1]:5353", {"RES_OPTIONS": ""})):
             Path(RESOLV_CONF.name).write_text(f"nameserver 127.0.0.53\n{line}\n")
             self.assertIn("127.0.0.7:1", self.join("web.test", 1, **variables), (line, variables))
 
     def test_a_seed_has_the_addresses_of_its_own_lines_in_the_hosts_file(self):
         hosts = self.enterContext(tempfile.NamedTemporaryFile())
-        Path(hosts.name).write_text("127.0.0.8 db1 db\r\n127.0.0.9\tDB2 db # db1\n"
-                                    "#127.0.0.7 db\n127.0.0.6 db2")
+        self.names({"blocked.test": ["127.0.0.7"]})
+        Path(hosts.name).write_text("127.0.0.8 db1 db\r\n127.0.0.9\tDB2 db# db1\n"
+                                    "#127.0.0.7 db\n127.0.0.5 my-db db.old\ndb\n"
+                                    "0.0.0.0 blocked.test\n 127.0.0.6 a ; db2")
         subprocess.run(["mount", "--bind", hosts.name, "/etc/hosts"], check=True)
         self.addCleanup(subprocess.run, ["umount", "/etc/hosts"], check=True)
         for host, expected in (("db1", {"8"}), ("Db2", {"6", "9"}), ("db", {"8", "9"})):
             self.assertEqual(set(re.findall(r"127\.0\.0\.(\d):1\b", self.join(host, 1))), expected)
         self.assertIn("127.0.0.1:1", self.join("app.localhost", 1))
+        self.assertIn("has no address", self.join("blocked.test", 1))
 
     def test_a_hanging_lookup_times_out(self):
         self.silent_server()
