@@ -18,14 +18,14 @@ namespace {
 constexpr std::size_t response_header_bytes_max = std::size_t{60} * 1024;
 constexpr std::string_view no_final_status = "the response has no final HTTP status";
 
-// Some servers pad a chunk's size with blanks, which Beast rejects. This pads it with zeros.
+// Some servers put blanks in a chunk's first line, which Beast rejects. This keeps only the size.
 void pad_chunk_size(std::span<char> bytes) {
-  const std::string_view text{bytes};
-  const std::size_t first = text.find_first_not_of("\r\n");
-  const std::size_t blanks = text.find_first_not_of("0123456789abcdefABCDEF", first);
-  const std::size_t end = text.find_first_not_of(" \t", blanks);
-  if (end == std::string_view::npos || text[end] != '\r' || first == blanks) return;
-  std::fill(&bytes[first], std::move_backward(&bytes[first], &bytes[blanks], &bytes[end]), '0');
+  if (std::string_view{bytes}.starts_with("\r\n")) bytes = bytes.subspan(2);
+  const std::span line{bytes.begin(), std::ranges::find(bytes, '\r')};
+  std::string_view text{line};
+  const std::string size{trimmed(take_until(text, ';'))};
+  if (line.size() == bytes.size() || size.empty()) return;
+  std::ranges::copy(std::string(line.size() - size.size(), '0') + size, line.begin());
 }
 
 }  // namespace
@@ -76,7 +76,8 @@ void HttpResponse::on_header_line(std::string line) {
   header_bytes_ += line.size() + 2;
   if (parser_) {
     const std::string field = lower_case(line) + "\r\n";
-    if (field.starts_with("transfer-encoding:") && field.contains("chunked")) is_chunked_ = true;
+    if (field.starts_with("transfer-encoding:") && field.ends_with("chunked\r\n"))
+      is_chunked_ = true;
     if (field.starts_with("content-length:")) lengths_ += field;
     has_fields_ = !line.empty() && (has_fields_ || line.contains(':'));
     if (!line.empty()) return;
@@ -117,7 +118,7 @@ void HttpResponse::parse() {
   const bool is_invalid = error && error != boost::beast::http::error::need_more;
   parser_->has_invalid_trailer |= is_invalid && parser_->has_last_chunk;  // which does not matter
   if (!parser_->is_finished() && (is_invalid || unparsed_.size() > body.size()))
-    error_ = "the response is invalid: " + error.message();
+    error_ = "the response is invalid: " + (is_invalid ? error.message() : "a line is too long");
 }
 
 void HttpResponse::close() {

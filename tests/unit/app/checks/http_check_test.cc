@@ -138,6 +138,7 @@ TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
         << rest.substr(0, 60);
   }
   EXPECT_EQ(check_server(ok + large + "x"), "ok");
+  EXPECT_EQ(check_server(ok + "Transfer-Encoding: chunked, gzip\r\n\r\nno chunks"), "ok");
   EXPECT_EQ(check_server(ok + chunked + "2;a=b\r\nok\r\n0\r\nExpires: 0\r\n\r\n"), "ok");
 }
 
@@ -156,7 +157,7 @@ TEST(HttpResponse, MayArriveInPiecesOfAnySize) {
 TEST(HttpResponse, ChunkSizesMayBePaddedAndTheTrailerMayHaveAnyField) {
   const std::string_view text =
       "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
-      "a  \r\n1 \r\n2 \r\n3 \r\n2\t\r\nok\r\n0 \r\nContent-Length: 12\r\n\r\n";
+      "a  \r\n1 \r\n2 \r\n3 \r\n 2;a=b\t\r\nok\r\n0 \r\nContent-Length: 12\r\n\r\n";
   for (std::size_t piece = 1; piece <= text.size(); ++piece) {
     HttpResponse response{false};
     for (std::size_t at = 0; at < text.size(); at += piece) {
@@ -188,6 +189,7 @@ TEST(HttpResponse, TheHeaderAndTheTrailerAreLimited) {
       response.add(std::string{"HTTP/1.1 200 OK\r\n"} + start + "A: " + std::string(size, 'x') +
                    "\r\n\r\n");
       EXPECT_EQ(response.error().empty(), size == 60000U) << start << response.error();
+      EXPECT_FALSE(response.error().contains("need more"));
     }
   }
 }
