@@ -18,6 +18,7 @@
 // and per source; a deadline for every phase. Threads: the session's.
 #pragma once
 
+#include <gossipod/assert.h>
 #include <gossipod/error.h>
 #include <gossipod/session/session.h>
 
@@ -34,13 +35,45 @@
 #include "base/spare_buffers.h"
 #include "envelope/envelope.h"
 #include "session/budget.h"
-#include "session/shared_charges.h"
 #include "session/sources.h"
 #include "session/stream_input.h"
 #include "session/stream_output.h"
 #include "swim/common/fifo.h"
 
 namespace gossipod::session {
+
+// Charges bytes that many streams share once, for as long as any stream holds them. A peer that
+// asks for the full state after each change gets new bytes each time, and may read none of them.
+class SharedCharges {
+ public:
+  explicit SharedCharges(Budget& budget) : budget_{budget} {}
+
+  // One more holds it; false: the budget does not allow it. Each hold is let go once, by somebody
+  // who has the object until then.
+  [[nodiscard]] bool hold(const SharedBytes& bytes) {
+    Held& held = held_.try_emplace(bytes.get(), budget_).first->second;
+    if (held.holders == 0 && !held.charge.set(bytes->size())) {
+      held_.erase(bytes.get());
+      return false;
+    }
+    ++held.holders;
+    return true;
+  }
+  void let_go(const SharedBytes& bytes) {
+    const auto held = held_.find(bytes.get());
+    GOSSIPOD_ASSERT(held != held_.end());
+    if (--held->second.holders == 0) held_.erase(held);
+  }
+
+ private:
+  struct Held {
+    explicit Held(Budget& budget) : charge{budget} {}
+    Charge charge;
+    std::size_t holders = 0;
+  };
+  Budget& budget_;
+  std::map<const void*, Held> held_;
+};
 
 class StreamTable {
  public:
