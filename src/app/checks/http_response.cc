@@ -75,7 +75,7 @@ void HttpResponse::on_header_line(std::string line) {
   line.erase(line.find_last_not_of(" \t\r") + 1);
   header_bytes_ += line.size() + 2;
   if (parser_) {
-    const std::string field = lower_case(line) + "\r\n";
+    const std::string field = lower_case(line.substr(0, line.find_last_not_of(", ") + 1)) + "\r\n";
     if (field.starts_with("transfer-encoding:") && field.ends_with("chunked\r\n"))
       is_chunked_ = true;
     if (field.starts_with("content-length:")) lengths_ += field;

@@ -40,11 +40,13 @@ class HostResolver final : public Resolver {
     bool is_waiting = false;
   };
 
-  // An entry in the hosts file overrides DNS for both families, even if it is 0.0.0.0.
+  // An entry in the hosts file overrides DNS for both families. 0.0.0.0 blocks the name.
   void start() {
     const std::vector<Endpoint> listed = find_in_hosts_file(question_);
     for (const Endpoint& address : listed) addresses_.add(address);
-    if (!listed.empty()) return settle();
+    if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
+    if (!listed.empty())
+      return finish(Error{Errc::unresolved, question_.host, "/etc/hosts blocks the name"});
     names_ = search_list(question_.host);
     if (const auto error = channel_.open(names_.empty())) return finish(*error);
     if (names_.empty()) names_ = {question_.host};

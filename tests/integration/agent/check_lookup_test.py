@@ -95,7 +95,7 @@ class Lookups(ServiceCase):
         for host, expected in (("db1", {"8"}), ("Db2", {"6", "9"}), ("db", {"8", "9"})):
             self.assertEqual(set(re.findall(r"127\.0\.0\.(\d):1\b", self.join(host, 1))), expected)
         self.assertIn("127.0.0.1:1", self.join("app.localhost", 1))
-        self.assertIn("has no address", self.join("blocked.test", 1))
+        self.assertIn("/etc/hosts blocks the name", self.join("blocked.test", 1))
 
     def test_a_hanging_lookup_times_out(self):
         self.silent_server()

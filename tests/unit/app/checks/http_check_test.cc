@@ -103,7 +103,8 @@ TEST(HttpCheck, ToleratesMalformedAndConflictingFields) {
        {"Content-Length: 9\r\nTransfer-Encoding: chunked",
         "Transfer-Encoding: chunked\r\nContent-Length: 9",
         "Transfer-Encoding: chunked\r\nTransfer-Encoding: chunked",
-        "Transfer-Encoding: chunked, chunked", "X Y : a\r\nTransfer-Encoding: chunked"}) {
+        "Transfer-Encoding: chunked, chunked", "Transfer-Encoding: chunked,",
+        "X Y : a\r\nTransfer-Encoding: chunked"}) {
     const std::string header = "HTTP/1.1 200 OK\r\n" + fields + "\r\n";
     EXPECT_EQ(check_server(header + "\r\n2\r\nok\r\n0\r\n\r\n"), "ok") << fields;
     EXPECT_NE(check_server(header + "\r\n2\r\nok\r\n"), "ok") << fields;
