@@ -111,10 +111,10 @@ foreach(sanitizer IN LISTS GOSSIPOD_SANITIZE)
   endif()
 endforeach()
 # UBSan makes functions very large. Clang's fast instruction selector and register allocator compile
-# them much sooner, with the same checks.
+# them much sooner, with the same checks. ccache would read a single dash as the option -o.
 if("undefined" IN_LIST GOSSIPOD_SANITIZE AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang")
   target_compile_options(gossipod_options INTERFACE
-    "SHELL:-mllvm -fast-isel" "SHELL:-mllvm -optimize-regalloc=0")
+    "SHELL:-mllvm -fast-isel" "SHELL:-mllvm --optimize-regalloc=0")
 endif()
 if(GOSSIPOD_FUZZ)  # so that the fuzzer sees which way the library's code went
   target_compile_options(gossipod_options INTERFACE
