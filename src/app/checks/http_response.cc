@@ -75,10 +75,13 @@ void HttpResponse::on_header_line(std::string line) {
   line.erase(line.find_last_not_of(" \t\r") + 1);
   header_bytes_ += line.size() + 2;
   if (parser_) {
-    const std::string field = lower_case(line.substr(0, line.find_last_not_of(", ") + 1)) + "\r\n";
-    if (field.starts_with("transfer-encoding:") && field.ends_with("chunked\r\n"))
-      is_chunked_ = true;
-    if (field.starts_with("content-length:")) lengths_ += field;
+    if (!line.starts_with(' ') && !line.starts_with('\t')) {  // otherwise the field continues
+      field_.erase(field_.find_last_not_of(", ") + 1);
+      is_chunked_ |= field_.starts_with("transfer-encoding:") && field_.ends_with("chunked");
+      if (field_.starts_with("content-length:")) lengths_ += field_ + "\r\n";
+      field_.clear();
+    }
+    field_ += lower_case(line);
     has_fields_ = !line.empty() && (has_fields_ || line.contains(':'));
     if (!line.empty()) return;
     unparsed_ += std::exchange(is_chunked_, false) ? "transfer-encoding: chunked\r\n\r\n"

@@ -35,7 +35,7 @@ class HttpResponse {
   unsigned status_ = 0;
   std::size_t header_bytes_ = 0;
   bool has_fields_ = false, is_chunked_ = false;
-  std::string line_, lengths_, unparsed_, status_line_, body_, error_;
+  std::string line_, field_, lengths_, unparsed_, status_line_, body_, error_;
 };
 
 }  // namespace gossipod::app

@@ -143,22 +143,8 @@ TEST(HttpCheck, ATruncatedOrMalformedBodyFails) {
   EXPECT_EQ(check_server(ok + chunked + "2;a=b\r\nok\r\n0\r\nExpires: 0\r\n\r\n"), "ok");
 }
 
-TEST(HttpResponse, MayArriveInPiecesOfAnySize) {
-  const std::string_view text =
-      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
-      "2\r\nok\r\n0\r\nA: b\r\n\r\n";
-  for (std::size_t piece = 1; piece <= text.size(); ++piece) {
-    HttpResponse response{false};
-    for (std::size_t at = 0; at < text.size(); at += piece) response.add(text.substr(at, piece));
-    EXPECT_TRUE(response.is_complete()) << piece << response.error();
-    EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\nok") << piece;
-  }
-}
-
-TEST(HttpResponse, ChunkSizesMayBePaddedAndTheTrailerMayHaveAnyField) {
-  const std::string_view text =
-      "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
-      "a  \r\n1 \r\n2 \r\n3 \r\n 2;a=b\t\r\nok\r\n0 \r\nContent-Length: 12\r\n\r\n";
+// Expects a response that is complete with its last byte, however it is split.
+void expect_body(std::string_view text, const std::string& body) {
   for (std::size_t piece = 1; piece <= text.size(); ++piece) {
     HttpResponse response{false};
     for (std::size_t at = 0; at < text.size(); at += piece) {
@@ -166,8 +152,31 @@ TEST(HttpResponse, ChunkSizesMayBePaddedAndTheTrailerMayHaveAnyField) {
       response.add(text.substr(at, piece));
     }
     EXPECT_TRUE(response.is_complete()) << piece << response.error();
-    EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\n1 \r\n2 \r\n3 ok") << piece;
+    EXPECT_EQ(response.summary(), "HTTP/1.1 200 OK\n" + body) << piece;
   }
+}
+
+TEST(HttpResponse, MayArriveInPiecesOfAnySize) {
+  expect_body(
+      "HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+      "2\r\nok\r\n0\r\nA: b\r\n\r\n",
+      "ok");
+}
+
+TEST(HttpResponse, ChunkSizesMayBePaddedAndTheTrailerMayHaveAnyField) {
+  expect_body(
+      "HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\n\r\n"
+      "a  \r\n1 \r\n2 \r\n3 \r\n 2;a=b\t\r\nok\r\n0 \r\nContent-Length: 12\r\n\r\n",
+      "1 \r\n2 \r\n3 ok");
+}
+
+TEST(HttpResponse, AFieldMayBeFoldedOverSeveralLines) {
+  const std::string ok = "HTTP/1.1 200 OK\r\n", chunks = "\r\n2\r\nok\r\n0\r\n\r\n";
+  expect_body(ok + "Transfer-Encoding:\r\n chunked\r\n" + chunks, "ok");
+  expect_body(ok + "Transfer-Encoding: identity,\r\n\tchunked\r\nA: b\r\n c\r\n" + chunks, "ok");
+  expect_body(ok + "Content-Length:\r\n 2\r\n\r\nok", "ok");
+  expect_body(ok + "A: b\r\n Content-Length: 9\r\nContent-Length: 2\r\n\r\nok", "ok");
+  EXPECT_NE(check_server(ok + "Transfer-Encoding:\r\n chunked\r\n\r\n2\r\nok\r\n"), "ok");
 }
 
 TEST(HttpResponse, AnEmptyChunkedBodyMayArriveByteByByte) {
