@@ -10,13 +10,12 @@
 namespace gossipod::app {
 
 // A run has up to four descriptors.
-CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {
-#ifdef M_ARENA_MAX
-  mallopt(M_ARENA_MAX, 4);  // otherwise each lookup's thread takes 64 MiB of address space
-#endif
-}
+CheckLoop::CheckLoop(asio::io_context& io) : io_{io}, runs_max_{share_of_descriptors(6)} {}
 
 CheckLoop::Lookup CheckLoop::look_up(const std::string& host) {
+#ifdef M_ARENA_MAX  // without the limit, each lookup's thread takes 64 MiB of address space
+  if (!std::exchange(has_looked_up_, true)) mallopt(M_ARENA_MAX, 4);
+#endif
   std::erase_if(lookups_, [](const auto& each) {
     return each.second.wait_for(Duration{}) == std::future_status::ready;
   });

@@ -47,6 +47,7 @@ class CheckLoop {
 
   asio::io_context& io_;
   std::map<std::string, Lookup> lookups_;
+  bool has_looked_up_ = false;
   Leftovers leftovers_;
   std::shared_ptr<ssl_ctx_st> tls_context_;
   const std::size_t runs_max_;

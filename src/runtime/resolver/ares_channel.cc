@@ -47,17 +47,16 @@ std::optional<Error> AresChannel::open(bool search) {
   options.sock_state_cb_data = this;
   const int given = ARES_OPT_LOOKUPS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB;
   int status = ares_init_options(&channel_, &options, given | (search ? 0 : ARES_OPT_DOMAINS));
-  if (status != ARES_SUCCESS) channel_ = nullptr;
-  // If c-ares rejects this list, it keeps the servers that it found itself.
-  if (const std::string list = name_servers(); status == ARES_SUCCESS && !list.empty())
-    ares_set_servers_ports_csv(channel_, list.c_str());
-  if (status == ARES_SUCCESS && !question_.servers.empty()) {
-    std::string list;
-    for (const Endpoint& server : question_.servers) list += to_string(server) + ',';
-    list.pop_back();
-    status = ares_set_servers_ports_csv(channel_, list.c_str());
+  if (status != ARES_SUCCESS) {
+    channel_ = nullptr;
+    return to_error(question_.host, status);
   }
-  if (status == ARES_SUCCESS) return std::nullopt;
+  std::string list = question_.servers.empty() ? name_servers() : "";
+  for (const Endpoint& server : question_.servers)
+    list += (list.empty() ? "" : ",") + to_string(server);
+  if (!list.empty()) status = ares_set_servers_ports_csv(channel_, list.c_str());
+  // If c-ares rejects the system's list, it keeps the servers that it found itself.
+  if (status == ARES_SUCCESS || question_.servers.empty()) return std::nullopt;
   return to_error(question_.host, status);
 }
 
