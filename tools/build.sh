@@ -28,6 +28,8 @@ progress() {
     fi
   done
 }
+# Huge pages make the compilers faster.
+export GLIBC_TUNABLES=glibc.malloc.hugetlb=1${GLIBC_TUNABLES:+:$GLIBC_TUNABLES}
 started=$SECONDS
 if ! cmake --build --preset "$preset" --parallel "${JOBS:-$(nproc)}" "${targets[@]}" 2>&1 |
   tee "build/$preset/build.log" | progress; then

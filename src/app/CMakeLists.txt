@@ -55,8 +55,8 @@ endforeach()
 #
 # The headers of Asio, CLI11 and JSON take most of the compile time, so each group is compiled as
 # one translation unit. A merged build has only three units: the groups that write JSON, the other
-# groups, and the COLD sources. Those run at startup, at a reload, for a check or in a client,
-# never for a packet or a request. Only they may include CLI11.
+# groups, and the COLD sources. Those run at startup, at a reload, for a check, for an operator's
+# diagnosis or in a client, never for a packet or a lookup. Only they may include CLI11.
 function(gossipod_app_sources group)
   cmake_parse_arguments(PARSE_ARGV 1 app "" "" "COLD")
   set(sources ${app_UNPARSED_ARGUMENTS})
@@ -75,21 +75,18 @@ function(gossipod_app_sources group)
 endfunction()
 
 gossipod_app_sources(commands
-  node/json_lines.cc node/node_command.cc node/node_console.cc node/node_start.cc
-  node/people_lines.cc node/trace_observer.cc
-  COLD options/flag_hint.cc options/flags.cc options/front_ends.cc
-       options/help_page.cc options/key_sources.cc node/node_options.cc demo/demo.cc
-       demo/demo_cluster.cc demo/demo_guest.cc)
+  node/json_lines.cc node/node_console.cc node/people_lines.cc node/trace_observer.cc
+  COLD reference.cc options/flag_hint.cc options/flags.cc options/front_ends.cc options/help_page.cc
+       options/key_sources.cc node/node_command.cc node/node_options.cc node/node_start.cc
+       demo/demo.cc demo/demo_cluster.cc demo/demo_guest.cc)
 gossipod_app_sources(common
   text/event_json.cc text/state_json.cc text/text.cc text/words.cc os/line_buffer.cc os/output.cc
   os/process.cc os/signals.cc net/local_peers.cc net/local_socket.cc net/socket_address.cc
   COLD text/secrets.cc os/leftovers.cc os/orphan_reaper.cc os/process_status.cc os/shell_command.cc
        os/state_folder.cc net/addresses.cc net/reload_request.cc net/tcp_listeners.cc
        seeds/seed_feed.cc seeds/seed_lists.cc)
-gossipod_app_sources(agent
-  net/acceptor.cc net/listening_socket.cc net/port_test.cc)
-gossipod_app_sources(services
-  services/drain_message.cc services/service_tag.cc)
+gossipod_app_sources(agent net/acceptor.cc COLD net/listening_socket.cc net/port_test.cc)
+gossipod_app_sources(services services/drain_message.cc services/service_tag.cc)
 gossipod_app_sources(run
   COLD run/agent_watch.cc run/fleet_member.cc run/fleet_tags.cc run/plain_member.cc
        run/port_watch.cc run/run_command.cc run/signal_relay.cc run/unit_relay.cc

@@ -31,14 +31,13 @@
 #include "app/node/node_options.h"
 #include "app/node/node_start.h"
 #include "app/options/flag_hint.h"
-#include "app/options/front_ends.h"
 #include "app/options/help_page.h"
 #include "app/options/key_sources.h"
 #include "app/os/orphan_reaper.h"
 #include "app/os/output.h"
+#include "app/reference.h"
 #include "app/run/run_command.h"
 #include "app/run/run_options.h"
-#include "app/text/event_json.h"
 #include "app/text/text.h"
 #include "base/key_text.h"
 
@@ -67,38 +66,6 @@ int print_key() {
   if (is_open_to_all(STDOUT_FILENO) && fchmod(STDOUT_FILENO, S_IRUSR | S_IWUSR) != 0)
     return print_error("any user can read that file, so no key was written; chmod o-r it");
   return print(gossipod::to_base64(key) + "\n");
-}
-
-// `gossipod help --json`: the option tables, for tools that generate documentation or config files.
-std::string option_reference() {
-  const auto spelling = [](const Spelling& given) {
-    return given.name.empty() ? Json{{"omitted_because", given.omitted_because}}
-                              : Json{{"name", given.name}};
-  };
-  Json json;
-  for (const gossipod::options::Option& option : gossipod::options::all()) {
-    json["library"].push_back(
-        {{"name", option.name},
-         {"kind", name_of(option.kind)},
-         {"group", option.group},
-         {"default", option.default_text()},
-         {"range", option.range_text()},
-         {"choices", std::vector(option.choices.begin(), option.choices.end())},
-         {"help", option.help},
-         {"node", spelling(node_flag_of(option))},
-         {"agent", spelling(agent_key_of(option))}});
-  }
-  for (const agent::Setting& setting : agent::all_settings()) {
-    if (setting.option() != nullptr) continue;
-    json["agent"].push_back({{"name", setting.key},
-                             {"kind", setting.kind()},
-                             {"group", setting.group},
-                             {"default", setting.default_text()},
-                             {"range", setting.range_text()},
-                             {"help", setting.help},
-                             {"flag", setting.flag_name()}});
-  }
-  return json.dump(2) + "\n";
 }
 
 void begin_as(const NodeOptions& options) {
