@@ -112,7 +112,6 @@ class EventHandler {
     }
   }
 
-  // Declared last, so that the older functions keep their places in the virtual table.
   virtual void on_isolated() {}
   virtual void on_reconnected() {}
   virtual void on_missed(const Endpoint& /*from*/, std::uint64_t /*count*/) {}

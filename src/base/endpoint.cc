@@ -149,8 +149,7 @@ Result<HostPort> parse_host_port(std::string_view text) {
   if (host.find_first_of("[]") != std::string_view::npos) {
     return bad("host", text, "brackets must enclose the whole host");
   }
-  if (host.find('/') != std::string_view::npos)
-    return bad("host", text, "the host must not contain /");
+  if (host.contains('/')) return bad("host", text, "the host must not contain /");
   result.host = host;
   if (port) {
     result.port = parse_number<std::uint16_t>(*port);

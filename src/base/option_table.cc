@@ -4,7 +4,6 @@
 #include <array>
 #include <optional>
 #include <type_traits>
-#include <utility>
 
 #include "base/long_timeouts.h"
 #include "base/text.h"

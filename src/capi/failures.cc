@@ -1,6 +1,5 @@
 #include "capi/failures.h"
 
-#include <algorithm>
 #include <cstddef>
 #include <cstdint>
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cstdint>
+#include <ranges>
 #include <string>
 #include <utility>
 
@@ -215,12 +216,8 @@ Result<void> Gossipod::set_seeds(std::span<const std::string> seeds) {
 }
 
 std::vector<cluster::Seed> Gossipod::Impl::parse(std::span<const std::string> seeds) const {
-  std::vector<cluster::Seed> parsed;
-  parsed.reserve(seeds.size());
-  for (const std::string& seed : seeds) {
-    parsed.push_back(cluster::parse_seed(seed, core_->bind_port()));
-  }
-  return parsed;
+  const auto parse_one = [&](auto& seed) { return cluster::parse_seed(seed, core_->bind_port()); };
+  return {std::from_range, std::views::transform(seeds, parse_one)};
 }
 
 Result<void> Gossipod::leave(Duration longest) {

@@ -1,7 +1,6 @@
 #include "app/checks/tcp_check.h"
 
 #include <tuple>
-#include <utility>
 
 #include "runtime/sockets/address.h"
 

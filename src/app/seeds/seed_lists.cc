@@ -139,9 +139,7 @@ Result<std::string> SeedLists::run(const std::string& command) const {
 
 std::vector<std::string> SeedLists::seeds() const {
   std::vector<std::string> all;
-  for (const Source& source : sources_) {
-    all.insert(all.end(), source.seeds.begin(), source.seeds.end());
-  }
+  for (const Source& source : sources_) all.append_range(source.seeds);
   return all;
 }
 

@@ -105,9 +105,7 @@ void Addresses::start_lookups() {
 void Addresses::publish() {
   if (!engine_.is_open()) return;
   std::vector<Endpoint> all;
-  for (const auto& source : sources_) {
-    all.insert(all.end(), source->found.begin(), source->found.end());
-  }
+  for (const auto& source : sources_) all.append_range(source->found);
   std::erase_if(all, [this](const Endpoint& endpoint) { return engine_.is_own(endpoint); });
   if (address_) address_->on_seeds(all);
   engine_.machine().on_seeds(engine_.now(), all);

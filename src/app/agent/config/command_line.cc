@@ -249,8 +249,7 @@ Result<Settings> CommandLine::settings(Problems& problems) const {
 }
 
 void CommandLine::apply_to(Settings& settings) const {
-  settings.notes.insert(settings.notes.end(), environment_.warnings.begin(),
-                        environment_.warnings.end());
+  settings.notes.append_range(environment_.warnings);
   for (const auto& [setting, value] : environment_.given)
     setting->merge(settings, value, setting->variable(), Setting::Merge::replace);
   for (const auto& [setting, value] : given_) {

@@ -10,6 +10,7 @@
 #include <array>
 #include <format>
 #include <nlohmann/json.hpp>
+#include <ranges>
 #include <utility>
 
 #include "app/os/state_folder.h"
@@ -55,9 +56,7 @@ std::string key_id(Bytes key) {
 }
 
 std::vector<std::string> key_ids(KeySpan keys) {
-  std::vector<std::string> ids;
-  for (const auto& key : keys) ids.push_back(key_id(key));
-  return ids;
+  return {std::from_range, std::views::transform(keys, key_id)};
 }
 
 bool StoredKeys::has_held(const std::vector<std::string>& ids) const {

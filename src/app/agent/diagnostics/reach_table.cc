@@ -4,6 +4,7 @@
 #include <format>
 #include <map>
 #include <numeric>
+#include <ranges>
 
 #include "app/agent/diagnostics/explanation.h"
 
@@ -175,10 +176,7 @@ bool ReachTable::ok() const {
 }
 
 std::vector<std::string> ReachTable::names() const {
-  std::vector<std::string> all;
-  all.reserve(members.size());
-  for (const Entry& member : members) all.push_back(member.name);
-  return all;
+  return {std::from_range, std::views::transform(members, &Entry::name)};
 }
 
 std::vector<std::string> ReachTable::findings() const {

@@ -2,6 +2,7 @@
 
 #include <gossipod/async.h>
 
+#include <ranges>
 #include <utility>
 
 #include "app/net/on_io.h"
@@ -10,9 +11,7 @@ namespace gossipod::app::agent {
 namespace {
 
 std::set<Endpoint> snapshot_endpoints(const Serf& node) {
-  std::set<Endpoint> endpoints;
-  for (const auto& [name, endpoint] : node.snapshot_peers()) endpoints.insert(endpoint);
-  return endpoints;
+  return {std::from_range, std::views::values(node.snapshot_peers())};
 }
 
 }  // namespace
