@@ -72,18 +72,20 @@ void HttpResponse::add(std::string_view bytes) {
 // Beast rejects what shell scripts often serve: bare LF line endings, a status line without a
 // reason, and malformed or conflicting fields. So it gets only the field that delimits the body.
 void HttpResponse::on_header_line(std::string line) {
+  const bool continues_field = line.starts_with(' ') || line.starts_with('\t');
   line.erase(line.find_last_not_of(" \t\r") + 1);
   header_bytes_ += line.size() + 2;
   if (parser_) {
-    if (!line.starts_with(' ') && !line.starts_with('\t')) {  // otherwise the field continues
+    if (!continues_field) {
       field_.erase(field_.find_last_not_of(", ") + 1);
       is_chunked_ |= field_.starts_with("transfer-encoding:") && field_.ends_with("chunked");
       if (field_.starts_with("content-length:")) lengths_ += field_ + "\r\n";
       field_.clear();
     }
     field_ += lower_case(line);
-    has_fields_ = !line.empty() && (has_fields_ || line.contains(':'));
-    if (!line.empty()) return;
+    const bool is_end = line.empty() && !continues_field;
+    has_fields_ = !is_end && (has_fields_ || line.contains(':'));
+    if (!is_end) return;
     unparsed_ += std::exchange(is_chunked_, false) ? "transfer-encoding: chunked\r\n\r\n"
                                                    : lengths_ + "\r\n";
     lengths_ = {};

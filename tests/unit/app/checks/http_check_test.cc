@@ -176,6 +176,8 @@ TEST(HttpResponse, AFieldMayBeFoldedOverSeveralLines) {
   expect_body(ok + "Transfer-Encoding: identity,\r\n\tchunked\r\nA: b\r\n c\r\n" + chunks, "ok");
   expect_body(ok + "Content-Length:\r\n 2\r\n\r\nok", "ok");
   expect_body(ok + "A: b\r\n Content-Length: 9\r\nContent-Length: 2\r\n\r\nok", "ok");
+  expect_body(ok + "A: b\r\n \r\n\t\r\nContent-Length: 2\r\n\r\nok", "ok");
+  EXPECT_NE(check_server(ok + "A: b\r\n \r\nContent-Length: 50\r\n\r\nshort"), "ok");
   EXPECT_NE(check_server(ok + "Transfer-Encoding:\r\n chunked\r\n\r\n2\r\nok\r\n"), "ok");
 }
 
