@@ -139,7 +139,7 @@ OPTION(compression, network, any, "Compress packets and TCP messages")
 OPTION(packet_bytes, network, between(limits::packet_bytes_min, limits::udp_payload_max),
        "Maximum size of a gossip packet, including its headers")
 OPTION(stream_timeout, network, from(1ms),
-       "Timeout for a TCP connect and for each phase of a TCP exchange")
+       "Timeout for a TCP connect, each phase of a TCP exchange and each DNS response")
 OPTION(protocol_version, network, between(1, 5),
        "Version of memberlist's protocol to send; 1 is only for very old clusters, "
        "and needs one port for all members")

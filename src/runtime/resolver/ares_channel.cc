@@ -79,6 +79,7 @@ void AresChannel::watch(int socket, Loop::Interest interest) {
 
 void AresChannel::process(int readable, int writable) {
   if (channel_ == nullptr) return;
+  if (readable != ARES_SOCKET_BAD) deadline_ = loop_.now() + question_.timeout;
   ares_process_fd(channel_, readable, writable);
   processed_();
 }

@@ -40,6 +40,8 @@ class AresChannel {
   // Unwatches the sockets and cancels pending queries.
   void close();
   [[nodiscard]] ares_channel get() const { return channel_; }
+  // Each response renews it, because every name of a search may first wait for a dead server.
+  [[nodiscard]] TimePoint deadline() const { return deadline_; }
   // Runs c-ares again no later than the given time.
   void wait(TimePoint longest);
   // Set if a descriptor could not be watched.
@@ -55,6 +57,7 @@ class AresChannel {
   Loop& loop_;
   const Question question_;
   const Processed processed_;
+  TimePoint deadline_ = loop_.now() + question_.timeout;
   Alarm alarm_;
   ares_channel channel_ = nullptr;
   std::optional<Error> failed_;

@@ -94,11 +94,10 @@ class HostResolver final : public Resolver {
     }
     if (channel_.failed()) return finish(*channel_.failed());
     const TimePoint now = loop_.now();
-    const bool late = now >= deadline_;
-    if ((v4_.is_waiting || v6_.is_waiting) && !late) {
-      if (!addresses_.empty()) deadline_ = std::min(deadline_, now + other_family_timeout);
-      return channel_.wait(deadline_);
-    }
+    if (!addresses_.empty()) enough_at_ = std::min(enough_at_, now + other_family_timeout);
+    const TimePoint deadline = std::min(enough_at_, channel_.deadline());
+    const bool late = now >= deadline;
+    if ((v4_.is_waiting || v6_.is_waiting) && !late) return channel_.wait(deadline);
     if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
     finish(to_error(question_.host, late ? ARES_ETIMEOUT : status_.value_or(ARES_ENODATA)));
   }
@@ -115,7 +114,7 @@ class HostResolver final : public Resolver {
   Search v4_{*this, AF_INET}, v6_{*this, AF_INET6};
   AddressList addresses_;
   std::optional<int> status_;  // the error to report
-  TimePoint deadline_ = loop_.now() + question_.timeout;
+  TimePoint enough_at_ = never;  // when to stop waiting for the other family
   AresChannel channel_;  // destroyed first, because that runs callbacks
 };
 

@@ -31,7 +31,7 @@ struct Question {
   std::uint16_t port = 0;         // goes into the answers; 0: what the service says
   bool only_v4 = false;           // one packet less
   bool v4_first = true;           // else v6; then alternately
-  Duration timeout{};             // then the answer is timed_out
+  Duration timeout{};             // for each response; then the answer is timed_out
   std::vector<Endpoint> servers;  // whom to ask; none: those of the system
 };
 

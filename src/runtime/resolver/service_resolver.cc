@@ -2,7 +2,6 @@
 
 #include <gossipod/limits.h>
 
-#include <algorithm>
 #include <chrono>
 #include <optional>
 #include <string>
@@ -26,7 +25,6 @@ class ServiceResolver final : public Resolver {
   ServiceResolver(Loop& loop, const Question& question, Done done)
       : loop_{loop},
         question_{question},
-        deadline_{loop.now() + question.timeout},
         completion_{std::move(done)},
         alarm_{loop, [this](TimePoint) { finish(); }},
         query_{[this](int status, const auto& records) { take(status, records); }},
@@ -60,7 +58,7 @@ class ServiceResolver final : public Resolver {
   void settle() {
     if (channel_.failed()) error_ = channel_.failed();
     if (!answered_ && !error_) {
-      if (loop_.now() < deadline_) return channel_.wait(deadline_);
+      if (loop_.now() < channel_.deadline()) return channel_.wait(channel_.deadline());
       error_ = to_error(question_.host, ARES_ETIMEOUT);
     }
     channel_.close();
@@ -75,7 +73,6 @@ class ServiceResolver final : public Resolver {
       question.host = target.host;
       question.port = target.port;
       question.name_of = NameOf::host;
-      question.timeout = std::max(deadline_ - loop_.now(), Duration{1});
       if (question_.name_of == NameOf::service && !question.host.ends_with('.')) {
         question.host += '.';
       }
@@ -103,7 +100,6 @@ class ServiceResolver final : public Resolver {
 
   Loop& loop_;
   const Question question_;
-  const TimePoint deadline_;
   Telling completion_;
   Alarm alarm_;  // set when the first host resolves
   bool answered_ = false;

@@ -1,7 +1,7 @@
 """check_lookup_test.py [PART OF A NAME]: host names in checks and seeds, with a private DNS server
 in network and mount namespaces."""
 
-import os
+import contextlib
 import re
 import socket
 import subprocess
@@ -13,6 +13,7 @@ from check_cases import outputs, spread, wait_for_output
 from service_agent import ServiceCase
 from support import sandbox
 from support.agents import OURS
+from support.harness import Process
 from support.names_server import NamesServer
 from support.runner import run
 from support.waiting import PATIENCE, wait_until
@@ -44,18 +45,18 @@ class Lookups(ServiceCase):
         wait_until(lambda: all(outputs(a)), lambda: outputs(a))
         self.assertEqual(outputs(a), expected)
 
-    def names(self, hosts, host="127.0.0.1"):
-        server = NamesServer(host=host, port=53)
+    def names(self, hosts, *services, host="127.0.0.1"):
+        server = NamesServer(*services, host=host, port=53)
         self.addCleanup(server.close)
         server.set_hosts(hosts)
 
-    def join(self, host, port, **variables):
+    def join(self, host, port, *flags, **variables):
         """Returns the report of a node that has `host` as its seed."""
-        done = subprocess.run(
-            [OURS, "node", "--bind=[::]:0", "--advertise=127.0.0.1", "--json"],
-            input=f"join {host}:{port}\nquit\n", env=os.environ | variables, text=True,
-            capture_output=True, timeout=PATIENCE, check=False)
-        return done.stdout + done.stderr
+        node = Process(["env", *map("=".join, variables.items()), OURS, "node", "--bind=[::]:0",
+                        "--advertise=127.0.0.1", "--json", *flags], "node")
+        with contextlib.closing(node):
+            node.write(f"join {host}:{port}")
+            return node.wait(lambda line: '"kind":"joined"' in line, "the report of the join")
 
     def test_a_seeds_search_passes_the_root_and_a_domain_that_the_server_refuses(self):
         self.names({"web.test": ["127.0.0.7"], "dock": ["127.0.0.7"]})
@@ -83,6 +84,14 @@ class Lookups(ServiceCase):
                                 ("search ,", {}), ("nameserver [::1]:5353", {"RES_OPTIONS": ""})):
             Path(RESOLV_CONF.name).write_text(f"nameserver 127.0.0.53\n{line}\n")
             self.assertIn("127.0.0.7:1", self.join("web.test", 1, **variables), (line, variables))
+
+    def test_a_seeds_search_may_wait_for_a_dead_name_server_in_every_domain(self):
+        self.silent_server()
+        self.names({"web.test": ["127.0.0.7"]}, "_gossip._tcp.test,web.test,1", host="127.0.0.2")
+        self.configure("nameserver 127.0.0.2", "search a.test b.test c.test d.test",
+                       "options ndots:5")
+        for seed in ("web.test", "dnssrv+_gossip._tcp.test"):
+            self.assertIn("127.0.0.7:1", self.join(seed, 1, "--stream-timeout=3s"), seed)
 
     def test_a_seed_has_the_addresses_of_its_own_lines_in_the_hosts_file(self):
         hosts = self.enterContext(tempfile.NamedTemporaryFile())
