@@ -26,6 +26,7 @@ Error to_error(const std::string& host, int status) {
     case ARES_ENODATA:
       return {Errc::unresolved, host, "the name exists but has no address"};
     case ARES_ETIMEOUT:
+    case ARES_ECANCELLED:
       return {Errc::timed_out, host, "the DNS lookup timed out"};
     case ARES_ENOMEM:
       return {Errc::system, host, "out of memory during the DNS lookup"};
@@ -35,7 +36,8 @@ Error to_error(const std::string& host, int status) {
   }
 }
 
-std::optional<Error> AresChannel::open(bool search) {
+Result<std::vector<std::string>> AresChannel::open() {
+  const std::vector<std::string> names = search_list(question_.host);
   std::string lookups = "b";
   const Duration pause =
       std::clamp<Duration>(question_.timeout / tries, milliseconds{50}, retry_interval);
@@ -46,7 +48,8 @@ std::optional<Error> AresChannel::open(bool search) {
   options.sock_state_cb = &on_socket;
   options.sock_state_cb_data = this;
   const int given = ARES_OPT_LOOKUPS | ARES_OPT_TIMEOUTMS | ARES_OPT_TRIES | ARES_OPT_SOCK_STATE_CB;
-  int status = ares_init_options(&channel_, &options, given | (search ? 0 : ARES_OPT_DOMAINS));
+  int status =
+      ares_init_options(&channel_, &options, names.empty() ? given : given | ARES_OPT_DOMAINS);
   if (status != ARES_SUCCESS) {
     channel_ = nullptr;
     return to_error(question_.host, status);
@@ -56,8 +59,8 @@ std::optional<Error> AresChannel::open(bool search) {
     list += (list.empty() ? "" : ",") + to_string(server);
   if (!list.empty()) status = ares_set_servers_ports_csv(channel_, list.c_str());
   // If c-ares rejects the system's list, it keeps the servers that it found itself.
-  if (status == ARES_SUCCESS || question_.servers.empty()) return std::nullopt;
-  return to_error(question_.host, status);
+  if (status != ARES_SUCCESS && !question_.servers.empty()) return to_error(question_.host, status);
+  return names.empty() ? std::vector{question_.host} : names;
 }
 
 void AresChannel::close() {
@@ -79,12 +82,18 @@ void AresChannel::watch(int socket, Loop::Interest interest) {
 
 void AresChannel::process(int readable, int writable) {
   if (channel_ == nullptr) return;
-  if (readable != ARES_SOCKET_BAD) deadline_ = loop_.now() + question_.timeout;
   ares_process_fd(channel_, readable, writable);
+  if (readable != ARES_SOCKET_BAD || (has_response_ && loop_.now() >= deadline_)) {
+    has_response_ = readable != ARES_SOCKET_BAD;
+    deadline_ = loop_.now() + question_.timeout;
+    // After a server has failed for a name, c-ares waits for dead ones. The next name may succeed.
+    if (!has_response_) ares_cancel(channel_);
+  }
   processed_();
 }
 
-void AresChannel::wait(TimePoint longest) {
+bool AresChannel::wait(TimePoint longest) {
+  longest = std::min(longest, deadline_);
   timeval span{};
   if (ares_timeout(channel_, nullptr, &span) != nullptr) {
     // Add a millisecond, because c-ares uses its own clock.
@@ -93,6 +102,7 @@ void AresChannel::wait(TimePoint longest) {
     longest = std::min(longest, loop_.now() + until);
   }
   alarm_.set(longest);
+  return loop_.now() < longest;
 }
 
 }  // namespace gossipod::runtime

@@ -35,15 +35,14 @@ class AresChannel {
   AresChannel(const AresChannel&) = delete;
   AresChannel& operator=(const AresChannel&) = delete;
 
-  // The channel asks DNS only. `search` applies the search domains.
-  [[nodiscard]] std::optional<Error> open(bool search = true);
+  // The channel asks DNS only. Returns the names to ask for, in order.
+  [[nodiscard]] Result<std::vector<std::string>> open();
   // Unwatches the sockets and cancels pending queries.
   void close();
   [[nodiscard]] ares_channel get() const { return channel_; }
-  // Each response renews it, because every name of a search may first wait for a dead server.
-  [[nodiscard]] TimePoint deadline() const { return deadline_; }
-  // Runs c-ares again no later than the given time.
-  void wait(TimePoint longest);
+  // Schedules the next run of c-ares. Returns false after `longest` or the question's timeout. Each
+  // response restarts that timeout, because every name may first wait for a dead server.
+  [[nodiscard]] bool wait(TimePoint longest = never);
   // Set if a descriptor could not be watched.
   [[nodiscard]] const std::optional<Error>& failed() const { return failed_; }
 
@@ -58,6 +57,7 @@ class AresChannel {
   const Question question_;
   const Processed processed_;
   TimePoint deadline_ = loop_.now() + question_.timeout;
+  bool has_response_ = false;
   Alarm alarm_;
   ares_channel channel_ = nullptr;
   std::optional<Error> failed_;

@@ -47,9 +47,9 @@ class HostResolver final : public Resolver {
     if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
     if (!listed.empty())
       return finish(Error{Errc::unresolved, question_.host, "/etc/hosts blocks the name"});
-    names_ = search_list(question_.host);
-    if (const auto error = channel_.open(names_.empty())) return finish(*error);
-    if (names_.empty()) names_ = {question_.host};
+    const auto names = channel_.open();
+    if (!names) return finish(names.error());
+    names_ = *names;
     if (question_.only_v4) v6_.next = names_.size();
     settle();
   }
@@ -93,13 +93,11 @@ class HostResolver final : public Resolver {
         ask(names_[search->next++], *search);
     }
     if (channel_.failed()) return finish(*channel_.failed());
-    const TimePoint now = loop_.now();
-    if (!addresses_.empty()) enough_at_ = std::min(enough_at_, now + other_family_timeout);
-    const TimePoint deadline = std::min(enough_at_, channel_.deadline());
-    const bool late = now >= deadline;
-    if ((v4_.is_waiting || v6_.is_waiting) && !late) return channel_.wait(deadline);
+    if (!addresses_.empty()) enough_at_ = std::min(enough_at_, loop_.now() + other_family_timeout);
+    const bool is_waiting = v4_.is_waiting || v6_.is_waiting;
+    if (is_waiting && channel_.wait(enough_at_)) return;
     if (!addresses_.empty()) return finish(addresses_.take(question_.v4_first));
-    finish(to_error(question_.host, late ? ARES_ETIMEOUT : status_.value_or(ARES_ENODATA)));
+    finish(to_error(question_.host, is_waiting ? ARES_ETIMEOUT : status_.value_or(ARES_ENODATA)));
   }
 
   void finish(Answer answer) {

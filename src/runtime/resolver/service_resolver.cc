@@ -29,12 +29,9 @@ class ServiceResolver final : public Resolver {
         alarm_{loop, [this](TimePoint) { finish(); }},
         query_{[this](int status, const auto& records) { take(status, records); }},
         channel_{loop, question, [this] { settle(); }} {
-    error_ = channel_.open();
-    if (error_) {
-      finish();
-      return;
-    }
-    query_.send(channel_.get(), question_.host);
+    const auto names = channel_.open();
+    if (names) names_ = *names;
+    if (!names) error_ = names.error();
     settle();
   }
 
@@ -42,31 +39,31 @@ class ServiceResolver final : public Resolver {
   // Runs in a c-ares callback, so it must not call c-ares.
   void take(int status, const std::vector<SrvRecord>& records) {
     if (status == ARES_EDESTRUCTION) return;  // the query was cancelled
-    answered_ = true;
+    is_waiting_ = false;
+    if (status == ARES_SUCCESS) next_ = names_.size();
     for (const SrvRecord& record : records) {
       const std::uint16_t port = question_.port != 0 ? question_.port : record.port;
       const std::string& host = record.host;  // empty or ".": the service is not offered
       if (host.empty() || host == "." || port == 0) continue;
       if (targets_.size() < limits::addresses_per_name_max) targets_.push_back({host, port});
     }
-    if (status == ARES_SUCCESS && !targets_.empty()) return;
-    const bool none = status == ARES_SUCCESS || status == ARES_ENODATA || status == ARES_ENOTFOUND;
-    error_ = none ? Error{Errc::unresolved, question_.host, "no SRV record was found"}
-                  : to_error(question_.host, status);
+    if (status != ARES_SUCCESS && status != ARES_ENODATA && status != ARES_ENOTFOUND)
+      error_ = to_error(question_.host, status);
   }
 
   void settle() {
-    if (channel_.failed()) error_ = channel_.failed();
-    if (!answered_ && !error_) {
-      if (loop_.now() < channel_.deadline()) return channel_.wait(channel_.deadline());
-      error_ = to_error(question_.host, ARES_ETIMEOUT);
-    }
+    while (next_ < names_.size() && !std::exchange(is_waiting_, true))
+      query_.send(channel_.get(), names_[next_++]);
+    if (is_waiting_ && !channel_.failed() && channel_.wait()) return;
+    if (is_waiting_) error_ = channel_.failed().value_or(to_error(question_.host, ARES_ETIMEOUT));
     channel_.close();
-    if (error_) return finish();
-    look_up_hosts();
+    if (!targets_.empty()) return look_up_hosts();
+    if (!error_) error_ = Error{Errc::unresolved, question_.host, "no SRV record was found"};
+    finish();
   }
 
   void look_up_hosts() {
+    error_.reset();
     pending_ = targets_.size();
     for (const SrvRecord& target : std::exchange(targets_, {})) {
       Question question = question_;
@@ -102,9 +99,10 @@ class ServiceResolver final : public Resolver {
   const Question question_;
   Telling completion_;
   Alarm alarm_;  // set when the first host resolves
-  bool answered_ = false;
+  std::vector<std::string> names_;
+  bool is_waiting_ = false;
   std::vector<SrvRecord> targets_;
-  std::size_t pending_ = 0;
+  std::size_t next_ = 0, pending_ = 0;
   AddressList addresses_;
   std::optional<Error> error_;  // the first one
   std::vector<std::unique_ptr<Resolver>> hosts_;

@@ -28,7 +28,7 @@ class SrvQuery {
   SrvQuery(const SrvQuery&) = delete;
   SrvQuery& operator=(const SrvQuery&) = delete;
 
-  // Tries the system's search domains too.
+  // c-ares applies the search domains, unless the name ends with a dot.
   void send(ares_channel channel, const std::string& name);
 
  private:

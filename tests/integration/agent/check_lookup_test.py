@@ -31,9 +31,9 @@ class Lookups(ServiceCase):
         return self.start("a", spread([{"tcp": f"{host}:{self.port}", "timeout": timeout,
                                         "interval": "1h"} for host in hosts]))
 
-    def silent_server(self):
+    def silent_server(self, host="127.0.0.1"):
         server = self.enterContext(socket.socket(type=socket.SOCK_DGRAM))
-        server.bind(("127.0.0.1", 53))
+        server.bind((host, 53))
         server.settimeout(PATIENCE)
         return server
 
@@ -92,6 +92,15 @@ class Lookups(ServiceCase):
                        "options ndots:5")
         for seed in ("web.test", "dnssrv+_gossip._tcp.test"):
             self.assertIn("127.0.0.7:1", self.join(seed, 1, "--stream-timeout=3s"), seed)
+
+    def test_a_seeds_search_passes_a_refused_domain_although_another_server_is_dead(self):
+        self.silent_server("127.0.0.2")
+        self.names({"web.test": ["127.0.0.7"]}, "_gossip._tcp.test,web.test,1")
+        for second_server in ("", "nameserver 127.0.0.2"):
+            self.configure(second_server, "search other.example test", "options ndots:5")
+            for seed in ("web", "dnssrv+_gossip._tcp"):
+                with self.subTest(seed=seed, second_server=second_server):
+                    self.assertIn("127.0.0.7:1", self.join(seed, 1, "--stream-timeout=2s"))
 
     def test_a_seed_has_the_addresses_of_its_own_lines_in_the_hosts_file(self):
         hosts = self.enterContext(tempfile.NamedTemporaryFile())
