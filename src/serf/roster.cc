@@ -3,6 +3,7 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <ranges>
 
 #include "serf/codec.h"
 
@@ -367,10 +368,7 @@ const Member* Roster::find(std::string_view name) const {
 }
 
 std::vector<Member> Roster::list() const {
-  std::vector<Member> members;
-  members.reserve(rows_.size());
-  for (const auto& [name, row] : rows_) members.push_back(row.member);
-  return members;
+  return {std::from_range, rows_ | std::views::values | std::views::transform(&Row::member)};
 }
 
 std::set<std::string> Roster::left_since(TimePoint time) const {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <ranges>
 
 #include "app/client/invocation.h"
 
@@ -47,10 +48,8 @@ constexpr std::array commands{
 }  // namespace
 
 std::vector<Summary> summaries() {
-  std::vector<Summary> all;
-  all.reserve(commands.size());
-  for (const Command& command : commands) all.push_back({command.name, command.summary});
-  return all;
+  const auto summary = [](const Command& each) { return Summary{each.name, each.summary}; };
+  return {std::from_range, std::views::transform(commands, summary)};
 }
 
 std::optional<int> run(std::span<const std::string> words) {

@@ -3,6 +3,7 @@
 #include <gossipod/limits.h>
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 
 #include "runtime/sockets/routes.h"
@@ -166,10 +167,8 @@ void Addresses::log_choice(const OwnAddress::Choice& choice) {
 }
 
 std::vector<Endpoint> Addresses::some_neighbours() const {
-  std::vector<Endpoint> found;
-  for (const swim::Identity* peer : engine_.machine().live_peers(limits::seeds_tried_max))
-    found.push_back(peer->endpoint());
-  return found;
+  const auto peers = engine_.machine().live_peers(limits::seeds_tried_max);
+  return {std::from_range, std::views::transform(peers, &swim::Identity::endpoint)};
 }
 
 }  // namespace gossipod::cluster
