@@ -144,6 +144,27 @@ TEST_F(Congestion, TheRatePassesThatOfAPolicerInSmallSteps) {
   }
 }
 
+// With a busy receiver, the rate swings around the policer's, and some seconds lose little.
+TEST_F(Congestion, APolicerIsFoundAlthoughItsLossVaries) {
+  const auto loss_in_ten_seconds = [this] {
+    const std::uint64_t packets = world->counter(0, Counter::packets_sent);
+    const std::uint64_t dropped = world->loop().tally().congested;
+    for (int i = 0; i < 3'125; ++i, world->run_for(3200us)) {
+      send(0, message_bytes);
+      if (i % 8 == 0) world->stall(1, rng.below(Duration{20ms}));
+    }
+    return static_cast<double>(world->loop().tally().congested - dropped) /
+           static_cast<double>(world->counter(0, Counter::packets_sent) - packets);
+  };
+  for (std::uint64_t seed = 1; seed <= 40; ++seed) {
+    start_on({.receivers = 1}, seed);
+    world->loop().set_bottlenecks(world->address_of(0),
+                                  {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+    loss_in_ten_seconds();  // the search for the rate
+    EXPECT_LT(loss_in_ten_seconds(), 0.1) << seed;
+  }
+}
+
 TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthers) {
   const Path offered{800, 0, 2, 3};
   start_on(offered);

@@ -55,11 +55,12 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
     previous_loss_ = 1;
     lossy_periods_ = lossy_periods_min;
   }
-  const bool is_limited = ended.limited || ended.overloaded;
-  const bool is_lossy =
-      loss > random_loss_max || (loss >= loss_min(now, ended.overloaded) && is_limited);
-  if (!is_lossy) return on_clean_period(rate);
-  on_lossy_period(now, rate, loss);
+  const double excess = loss - loss_min(now, ended.overloaded);
+  excess_loss_ = follows_loss ? excess_loss_ + excess : excess;
+  const bool is_lossy = excess >= 0 && (ended.limited || ended.overloaded);
+  const bool continues = excess_loss_ >= 0 && ended.limited && !ended.overloaded && !has_limit();
+  if (!is_lossy && !continues && loss <= random_loss_max) return on_clean_period(rate);
+  if (loss >= suspicious_loss / 4) on_lossy_period(now, rate, loss);  // less is no evidence
 }
 
 double PolicerLimit::loss_min(TimePoint now, bool is_overloaded) const {

@@ -1,7 +1,7 @@
 // PolicerLimit: an upper limit for the sending rate behind a policer, which drops the excess
 // without queueing it. At first that looks like random loss, or like a path for short datagrams,
 // and CongestionControl tolerates it. Over seconds it differs: the loss affects every member, and
-// it falls with the rate.
+// it falls with the rate. While the rate swings around the policer's, only the average shows it.
 #pragma once
 
 #include <gossipod/time.h>
@@ -51,7 +51,8 @@ class PolicerLimit {
   double policed_rate_ = 0;  // delivered before the last reduction
   double growth_ = 0;        // of the limit, in the last period
   TimePoint lossy_since_{};  // the first of the periods that led to the limit
-  int lossy_periods_ = 0;    // in a row
+  int lossy_periods_ = 0;    // in the current series
+  double excess_loss_ = 0;   // over loss_min(), summed; a series continues while it is positive
   double previous_loss_ = 0;
   double unlimited_loss_ = 0;  // averages of the last periods without and with a limit
   double limited_loss_ = 0;
