@@ -44,24 +44,32 @@ class Congestion : public Delivery {
     world->set_weather({one_way, one_way + 20us, 10U * static_cast<unsigned>(path.loss_percent)});
   }
 
-  // Member 0 offers one and a half times what the link carries to `flows` members.
-  Usage overload(const Path& path, int flows, Duration span) {
+  // The share of member 0's packets that bottlenecks drop while `action` runs.
+  double loss_during(const auto& action) {
     const std::uint64_t packets = world->counter(0, Counter::packets_sent);
     const std::uint64_t dropped = world->loop().tally().congested;
+    action();
+    return static_cast<double>(world->loop().tally().congested - dropped) /
+           static_cast<double>(world->counter(0, Counter::packets_sent) - packets);
+  }
+
+  // Member 0 offers one and a half times what the link carries to `flows` members.
+  Usage overload(const Path& path, int flows, Duration span) {
     const std::size_t received = world->received().size();
     const double per_tick = 1.5 * path.bytes_per_second() / 100 / message_bytes / flows;
-    double due = 0;
-    for (const TimePoint end = world->now() + span; world->now() < end; world->run_for(10ms)) {
-      due += per_tick;
-      while (due >= 1) {
-        send(0, message_bytes);
-        --due;
+    const double loss = loss_during([&] {
+      double due = 0;
+      for (const TimePoint end = world->now() + span; world->now() < end; world->run_for(10ms)) {
+        due += per_tick;
+        while (due >= 1) {
+          send(0, message_bytes);
+          --due;
+        }
       }
-    }
+    });
     const double capacity = path.bytes_per_second() * std::chrono::duration<double>(span).count();
     return {static_cast<double>((world->received().size() - received) * message_bytes) / capacity,
-            static_cast<double>(world->loop().tally().congested - dropped) /
-                static_cast<double>(world->counter(0, Counter::packets_sent) - packets)};
+            loss};
   }
 
   // For a member behind the only bottleneck.
@@ -146,22 +154,47 @@ TEST_F(Congestion, TheRatePassesThatOfAPolicerInSmallSteps) {
 
 // With a busy receiver, the rate swings around the policer's, and some seconds lose little.
 TEST_F(Congestion, APolicerIsFoundAlthoughItsLossVaries) {
-  const auto loss_in_ten_seconds = [this] {
-    const std::uint64_t packets = world->counter(0, Counter::packets_sent);
-    const std::uint64_t dropped = world->loop().tally().congested;
+  const auto send_for_ten_seconds = [this] {
     for (int i = 0; i < 3'125; ++i, world->run_for(3200us)) {
       send(0, message_bytes);
       if (i % 8 == 0) world->stall(1, rng.below(Duration{20ms}));
     }
-    return static_cast<double>(world->loop().tally().congested - dropped) /
-           static_cast<double>(world->counter(0, Counter::packets_sent) - packets);
   };
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     start_on({.receivers = 1}, seed);
     world->loop().set_bottlenecks(world->address_of(0),
                                   {.bytes_per_second = 100'000, .burst_bytes = 100'000});
-    loss_in_ten_seconds();  // the search for the rate
-    EXPECT_LT(loss_in_ten_seconds(), 0.1) << seed;
+    send_for_ten_seconds();  // the search for the rate
+    EXPECT_LT(loss_during(send_for_ten_seconds), 0.1) << seed;
+  }
+}
+
+TEST_F(Congestion, APolicerIsUsedWellDespiteRandomLoss) {
+  for (const Path& path :
+       {Path{640, 0, 0, 1, 5}, Path{640, 0, 0, 1, 10}, Path{2000, 0, 40, 3, 10}}) {
+    for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+      SCOPED_TRACE(testing::Message()
+                   << path.kbit << " kbit, " << path.loss_percent << " %, seed " << seed);
+      start_on(path, seed);
+      VirtualBottleneck policer = path.link();
+      policer.burst_bytes = policer.bytes_per_second;
+      world->loop().set_bottlenecks(world->address_of(0), policer);
+      overload(path, path.receivers, 10s);  // the search for the rate
+      EXPECT_GE(overload(path, path.receivers, 40s).use, 0.7);
+      world->loop().set_bottlenecks(world->address_of(0), {});
+      expect_all_delivered(30s);
+    }
+  }
+}
+
+TEST_F(Congestion, APolicerInFrontOfOneReceiverIsUsedDespiteRandomLoss) {
+  const Path path{640, 0, 2, 3, 5};
+  for (std::uint64_t seed = 1; seed <= 8; ++seed) {
+    start_on(path, seed);
+    world->loop().set_bottlenecks(world->address_of(1), {},
+                                  {.bytes_per_second = 80'000, .burst_bytes = 40'000});
+    overload(path, 1, 40s);
+    EXPECT_GE(use_by(1, path, 40s), 0.7) << seed;
   }
 }
 

@@ -42,6 +42,7 @@ class CongestionControl {
   // may have changed unnoticed.
   TimePoint on_ack(TimePoint now);
   void on_feedback(TimePoint now, const PathFeedback& feedback);
+  [[nodiscard]] double random_loss() const { return policer_.random_loss(); }
 
  private:
   struct Traffic {

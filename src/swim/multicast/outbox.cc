@@ -127,8 +127,9 @@ void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame&
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) routes_.on_ack(now, *recipient, relay);
   const TimePoint arrived = actual_time(arrival, now) + arrival.held;
-  const auto feedback = recipient->on_ack(now, {arrived, congestion_.on_ack(now)}, ack, window_,
-                                          longest_datagram(context_.config));
+  const auto feedback =
+      recipient->on_ack(now, {arrived, congestion_.on_ack(now), congestion_.random_loss()}, ack,
+                        window_, longest_datagram(context_.config));
   if (feedback) congestion_.on_feedback(now, *feedback);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());

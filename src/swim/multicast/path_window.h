@@ -64,6 +64,7 @@ class PathWindow {
     std::uint32_t in_flight = 0;                // including those
     std::optional<std::uint8_t> lost_frames{};  // as in wire::AckFrame, which a relay leaves out
     TimePoint active_since{};                   // see CongestionControl::on_ack()
+    double random_loss = 0;                     // see PolicerLimit
     bool follows_timeout = false;
     bool follows_outage = false;
     bool shows_progress = true;  // new bytes of messages have arrived
@@ -82,7 +83,7 @@ class PathWindow {
                                 .round_trip = ack.round_trip,
                                 .excess_delay = base_.add(now, ack.round_trip),
                                 .sent_bytes = frame_bytes * ack.answered,
-                                .missing_bytes = frame_bytes * missing,
+                                .missing_bytes = missing_bytes(ack, missing, frame_bytes),
                                 .lost_bytes = frame_bytes * congested_frames(ack, missing),
                                 .lost_all_data = ack.answered > 2 && !ack.shows_progress,
                                 .lossless_since = history_.lossless_since(),
@@ -94,7 +95,7 @@ class PathWindow {
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
     const bool is_congested =
-        is_overloaded_ ? missing > 0 || ack.follows_timeout : is_queued && feedback.lost_bytes > 0;
+        is_overloaded_ ? shows_overload(ack, missing) : is_queued && feedback.lost_bytes > 0;
     if (queue_.get() > queue_max && !is_congested) {
       empty_queue(now, ack, feedback);
     } else if (!is_congested) {
@@ -139,6 +140,21 @@ class PathWindow {
       heavy_loss_.add(now, ack.answered, missing, ack.follows_timeout);
     const bool was_overloaded = std::exchange(is_overloaded_, heavy_loss_.is_recent(now));
     if (was_overloaded && !is_overloaded_) frames_ = std::max(frames_, 2.0F);
+  }
+
+  // Random loss, of frames or of acks, would keep the window at its minimum. A timeout counts only
+  // if the ack does not say what was lost.
+  bool shows_overload(const Ack& ack, std::uint32_t missing) {
+    const float due =
+        std::min(excused_ + static_cast<float>(1.3 * ack.random_loss * ack.answered), excused_max);
+    excused_ = std::max(due - static_cast<float>(missing), 0.0F);
+    return static_cast<float>(missing) > due || (ack.follows_timeout && !ack.lost_frames);
+  }
+
+  // After a timeout, the answered frame is an empty request, so the others had all the bytes.
+  static std::size_t missing_bytes(const Ack& ack, std::uint32_t missing, std::size_t frame_bytes) {
+    const std::uint32_t empty = ack.follows_timeout && missing < ack.answered ? 1 : 0;
+    return frame_bytes * ack.answered * missing / std::max(ack.answered - empty, 1U);
   }
 
   [[nodiscard]] bool has_long_frame(const Ack& ack) const {
@@ -186,6 +202,7 @@ class PathWindow {
   static constexpr Duration pause_max = std::chrono::milliseconds{250};
   static constexpr Duration queue_max = std::chrono::milliseconds{250};
   static constexpr float queued_losses_min = 0.15F;
+  static constexpr float excused_max = 3;
   static constexpr float growth_max = 1.0F / 16;
   static constexpr float frames_min = 1.0F / 8;
   static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
@@ -205,6 +222,7 @@ class PathWindow {
   TimePoint drained_at_ = TimePoint::min();
   std::uint32_t drain_frames_ = UINT8_MAX;
   float frames_ = frames_max;
+  float excused_ = 0;  // the frames that random loss may still explain
   bool was_relayed_ = false;
   bool is_overloaded_ = false;
   float queued_losses_ = 0;  // the share of recent losses that came with an evident queue

@@ -106,7 +106,7 @@ bool Recipient::has_token_of(const wire::AckFrame& ack) const {
   return ack.token == (ack.addressed ? ack_token(token_, who->name()) : wire_token_);
 }
 
-std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
+std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
                                               const wire::AckFrame& ack, const SendWindow& window,
                                               std::size_t packet_bytes) {
   if (!is_at_or_after(serial_, ack.serial)) return std::nullopt;
@@ -128,7 +128,7 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
   const Duration elapsed =
       std::chrono::milliseconds{static_cast<std::uint16_t>(wire_time(now) - ack.time_ms)};
   measure(elapsed);
-  const Duration waited = now - times.arrived;
+  const Duration waited = now - context.arrived;
   const std::uint32_t count = arrived_count(ack);
   const PathWindow::Ack answer{
       .sent_at = now - elapsed,
@@ -136,7 +136,8 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckTimes times,
       .answered = ack.serial - answered_,
       .in_flight = serial_ - answered_,
       .lost_frames = ack.relayed ? std::nullopt : std::optional{ack.lost_frames},
-      .active_since = times.active_since,
+      .active_since = context.active_since,
+      .random_loss = context.random_loss,
       .follows_timeout = timeouts_ > 0,
       .follows_outage = is_silent(),
       .shows_progress = progressed,

@@ -43,12 +43,13 @@ class Recipient {
 
   // --- Input
   [[nodiscard]] bool has_token_of(const wire::AckFrame& ack) const;
-  struct AckTimes {
+  struct AckContext {
     TimePoint arrived{};       // it may have waited in the socket since
     TimePoint active_since{};  // see CongestionControl::on_ack()
+    double random_loss = 0;    // see PolicerLimit
   };
   // Returns what the ack shows about congestion.
-  std::optional<PathFeedback> on_ack(TimePoint now, AckTimes times, const wire::AckFrame& ack,
+  std::optional<PathFeedback> on_ack(TimePoint now, AckContext context, const wire::AckFrame& ack,
                                      const SendWindow& window, std::size_t packet_bytes);
   // It has all messages before `next`. For an ack of an older release, on_ack() leaves this out.
   void advance(MessageIndex next);
