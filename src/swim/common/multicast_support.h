@@ -11,15 +11,13 @@ namespace gossipod::swim {
 inline constexpr std::uint8_t uptime_query = 1;
 inline constexpr std::uint8_t support_query = 2;  // also asks whether the member has multicast
 
-// The values of Ack::multicast. A direct UDP ack omits the second, which older releases misread.
+// The values of Ack::multicast. A direct UDP ack omits the second.
 inline constexpr std::uint8_t multicast_supported = 1;
 inline constexpr std::uint8_t multicast_unsupported = 2;
 
-// For the direct UDP ack of a support query with a digest. Returns 0 if it proves nothing: releases
-// 0.4 and 0.5 have multicast without saying so, and then send a digest and their uptime.
+// For the direct UDP ack of a support query.
 [[nodiscard]] inline std::uint8_t support_shown_by(const wire::Ack& ack) {
-  const bool is_missing = ack.multicast == 0 && (ack.digest.empty() || ack.uptime == 0);
-  return is_missing ? multicast_unsupported : ack.multicast;
+  return ack.multicast == 0 ? multicast_unsupported : ack.multicast;
 }
 
 }  // namespace gossipod::swim

@@ -45,10 +45,6 @@ Outbox::Outbox(Context& context, const MemberTable& table, std::uint64_t session
       session_{session},
       recipients_{context, table, failed},
       support_{context, probes, recipients_, session},
-      senders_{probes, recipients_,
-               [this](TimePoint now, Recipient& one, MessageIndex next) {
-                 on_verified(now, one, next);
-               }},
       congestion_{longest_datagram(context.config)},
       admission_{TokenBucket::per_second(context.config.broadcast_bandwidth, 1s)},
       releases_{unbatched_burst, batch_interval(0)} {}
@@ -123,7 +119,6 @@ void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame&
   const auto relay_row = ack.relayed ? table_.find(arrival.from) : std::nullopt;
   IdentityRef relay = relay_row ? table_[*relay_row].identity : IdentityRef{};
   if (ack.relayed && !relay) relay = RouteFinder::likely_relay(*recipient);
-  if (!senders_.accepts(now, *recipient, ack, relay)) return;
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) routes_.on_ack(now, *recipient, relay);
   const TimePoint arrived = actual_time(arrival, now) + arrival.held;
@@ -133,12 +128,6 @@ void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame&
   if (feedback) congestion_.on_feedback(now, *feedback);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());
-}
-
-void Outbox::on_verified(TimePoint now, Recipient& recipient, MessageIndex next) {
-  recipient.advance(std::min(next, window_.end()));
-  queue_if_ready(recipient);
-  review_by(now);
 }
 
 void Outbox::on_inquiry(const Endpoint& from) {

@@ -15,7 +15,6 @@
 #include "swim/multicast/frame_run.h"
 #include "swim/multicast/recipients.h"
 #include "swim/multicast/route_finder.h"
-#include "swim/multicast/sender_check.h"
 #include "swim/multicast/support_check.h"
 
 namespace gossipod::swim {
@@ -75,7 +74,6 @@ class Outbox : private NodeView {
     MessageIndex end = 0;
   };
 
-  void on_verified(TimePoint now, Recipient& recipient, MessageIndex next);
   void make_room(std::size_t size);
   void review(TimePoint now);
   void review_by(TimePoint time);
@@ -92,7 +90,6 @@ class Outbox : private NodeView {
   Recipients recipients_;
   RouteFinder routes_{context_, table_, recipients_};
   SupportCheck support_;
-  SenderCheck senders_;
   Fifo<std::uint32_t> ready_;  // tokens of the recipients that have a frame
   FrameRun run_;
   FrameStreak streak_;

@@ -61,7 +61,6 @@ void Recipient::on_join(TimePoint now) {
   support = {};
   timeouts_ = fruitless_repairs_ = 0;
   timer_ = never;
-  trust = {};
   progress_at_ = now;
   answered_ = serial_;
   path_.forget_unanswered();
@@ -103,7 +102,7 @@ bool Recipient::is_catching_up(TimePoint now) const {
 // --- Input
 
 bool Recipient::has_token_of(const wire::AckFrame& ack) const {
-  return ack.token == (ack.addressed ? ack_token(token_, who->name()) : wire_token_);
+  return ack.addressed && ack.token == ack_token(token_, who->name());
 }
 
 std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
@@ -117,7 +116,8 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
   const bool progressed = next > acked_ || arrived > arrived_to_;
   arrived_to_ = std::max(arrived_to_, arrived);
   if (progressed) {
-    if (ack.addressed) advance(next);
+    acked_ = std::max(acked_, next);
+    if (fresh_.index < acked_) fresh_ = {acked_};
     progress_at_ = now;
     fruitless_repairs_ = 0;
   }
@@ -163,11 +163,6 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
   const Duration pause = path_.pause(round_trip_);
   if (pause > Duration{0}) paused_until_ = std::min(paused_until_, now + pause);
   return feedback;
-}
-
-void Recipient::advance(MessageIndex next) {
-  acked_ = std::max(acked_, next);
-  if (fresh_.index < acked_) fresh_ = {acked_};
 }
 
 void Recipient::measure(Duration sample) {

@@ -51,8 +51,6 @@ class Recipient {
   // Returns what the ack shows about congestion.
   std::optional<PathFeedback> on_ack(TimePoint now, AckContext context, const wire::AckFrame& ack,
                                      const SendWindow& window, std::size_t packet_bytes);
-  // It has all messages before `next`. For an ack of an older release, on_ack() leaves this out.
-  void advance(MessageIndex next);
   // Returns true if an ack has just become overdue.
   bool on_deadline(TimePoint now, const SendWindow& window);
   [[nodiscard]] TimePoint next_deadline() const { return std::min(timer_, paused_until_); }
@@ -62,7 +60,6 @@ class Recipient {
   // Requests a frame if the member has not been sent that much yet.
   void announce_stable(MessageIndex stable, bool complete);
   void request_frame() { stable_due_ = true; }
-  void request_ack() { poll_due_ = true; }
   // Completes `header` for a frame without messages. It does not count as a frame of its own.
   void describe(TimePoint now, wire::DataFrame& header, const SendWindow& window) const;
   // Completes `header` and writes the frame. It may request an ack even if `header` does not.
@@ -123,7 +120,6 @@ class Recipient {
 
   struct Support {                 // see SupportCheck
     bool is_missing = false;       // according to its answer to a direct UDP ping
-    bool is_certain = false;       // its last answer proved that
     std::uint8_t streams = 0;      // TCP pings about the messages before streams_for
     std::uint32_t unanswered = 0;  // direct UDP pings in a row
     MessageIndex streams_for = 0;
@@ -141,14 +137,8 @@ class Recipient {
     IdentityRef guess{};  // a random one of the relays that were tried last
   };
 
-  struct Trust {  // see SenderCheck
-    TimePoint until = TimePoint::min();
-    TimePoint pinged_at = TimePoint::min();
-  };
-
   IdentityRef who;
   Route route;
-  Trust trust;
   MemberIndex row;               // valid while it is live and the member table is unchanged
   MessageIndex gossip_from = 0;  // the first message that it needs by gossip, if it needs any
   bool queued = false;           // in the outbox's queue of members with a frame

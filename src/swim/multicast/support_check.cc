@@ -87,11 +87,8 @@ void SupportCheck::record(TimePoint now, const Probe& probe, bool is_direct) {
     if (!is_certain) return;
     one->on_restart_without_support();
     support.exempt_from = now + 2 * context_.config.gossip_interval;  // for its gossiped copies
-  } else if (is_direct && !is_certain && support.is_certain) {
-    support = {.exempt_from = now + 2 * support_retry};  // for an ack, if it is now 0.4 or 0.5
   } else if (is_certain || is_direct) {  // on that path, it would also have acknowledged the frames
     support.is_missing = is_direct;
-    support.is_certain = is_certain;
     support.exempt_to = std::max(support.exempt_to, probe.plan.owner_data);
   }
 }

@@ -11,10 +11,8 @@ namespace gossipod::swim::test {
 namespace {
 
 // Returns what a relay reports after the target's ack, or -1 if it sends nothing.
-int relayed_support(wire::Ack ack, bool eager_relay = true) {
-  Config config = product_config();
-  config.eager_gossip = eager_relay;
-  MachineBench relay{config};
+int relayed_support(wire::Ack ack) {
+  MachineBench relay{product_config()};
   const Endpoint target = endpoint_of(2);
   relay.hear(wire::IndirectPing{
       .target = target.address(), .port = target.port, .node = "b", .asks_support = 1});
@@ -29,12 +27,8 @@ int relayed_support(wire::Ack ack, bool eager_relay = true) {
 }
 
 TEST(SupportCheck, ARelayReportsOnlyWhatTheAckProves) {
-  const Bytes digest = as_bytes("view");
   EXPECT_EQ(relayed_support({}), 2) << "memberlist";
-  EXPECT_EQ(relayed_support({.digest = digest}), 2) << "a release before 0.3";
   EXPECT_EQ(relayed_support({.uptime = 1}), 2) << "eager_gossip is off";
-  EXPECT_EQ(relayed_support({.digest = digest, .uptime = 1}), 0) << "release 0.5";
-  EXPECT_EQ(relayed_support({.uptime = 1}, false), 0) << "release 0.5, pinged without a digest";
   EXPECT_EQ(relayed_support({.uptime = 1, .multicast = 1}), 1);
 }
 
@@ -115,23 +109,6 @@ TEST_F(SilentMembers, CostASteadySenderOnePingEachInTwoSeconds) {
   }
   EXPECT_GE(packets, 5 * 200U);
   EXPECT_LE(packets, 8 * 200U) << "including gossip and one frame each";
-}
-
-TEST_F(SilentMembers, GetFramesAgainIfTheyAnswerLikeAnOldReleaseWithMulticast) {
-  broadcast_to(1);
-  bench.live(1min, /*compares=*/false);
-  ASSERT_TRUE(bench.node.try_broadcast(bench.now, as_bytes("y")));
-  for (int step = 0; step < 100; ++step) {
-    bench.pass(10ms);
-    for (const auto& packet : bench.sent()) {
-      acknowledge(*packet);
-      if (const auto* ping = packet->first<wire::Ping>()) {
-        bench.hear(wire::Ack{.sequence = ping->sequence, .digest = ping->digest, .uptime = 1},
-                   packet->to);
-      }
-    }
-  }
-  EXPECT_TRUE(bench.node.members_without_multicast().empty());
 }
 
 TEST_F(SilentMembers, GetQuickRetriesAndOweALeaveOnlyTheMessagesSinceTheirAnswer) {
