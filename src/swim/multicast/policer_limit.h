@@ -52,8 +52,7 @@ class PolicerLimit {
   double growth_ = 0;        // of the limit, in the last period
   TimePoint lossy_since_{};  // the first of the periods that led to the limit
   int lossy_periods_ = 0;    // in the current series
-  double excess_loss_ =
-      0;  // over the allowed loss, summed; a series continues while it is positive
+  double excess_loss_ = 0;   // over the allowance, summed; a series continues while it is positive
   double previous_loss_ = 0;
   double random_loss_ = 0;
   double samples_ = 0;  // the weight of the periods in that average

@@ -11,8 +11,10 @@ namespace gossipod::swim::test {
 namespace {
 
 // Returns what a relay reports after the target's ack, or -1 if it sends nothing.
-int relayed_support(wire::Ack ack) {
-  MachineBench relay{product_config()};
+int relayed_support(wire::Ack ack, bool eager_relay = true) {
+  Config config = product_config();
+  config.eager_gossip = eager_relay;
+  MachineBench relay{config};
   const Endpoint target = endpoint_of(2);
   relay.hear(wire::IndirectPing{
       .target = target.address(), .port = target.port, .node = "b", .asks_support = 1});
@@ -29,6 +31,7 @@ int relayed_support(wire::Ack ack) {
 TEST(SupportCheck, ARelayReportsOnlyWhatTheAckProves) {
   EXPECT_EQ(relayed_support({}), 2) << "memberlist";
   EXPECT_EQ(relayed_support({.uptime = 1}), 2) << "eager_gossip is off";
+  EXPECT_EQ(relayed_support({.uptime = 1}, false), 0) << "a relay without multicast does not ask";
   EXPECT_EQ(relayed_support({.uptime = 1, .multicast = 1}), 1);
 }
 
