@@ -384,6 +384,34 @@ TEST_F(Congestion, ARouteThatGrewLongerWhileIdleIsNotMistakenForIt) {
   expect_all_delivered(2s);
 }
 
+TEST_F(Congestion, ALossyRouteThatGrowsLongerIsNotMistakenForIt) {
+  for (const int receivers : {1, 3}) {
+    for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+      const Path offered{960, 0, 40, receivers, 5};
+      start_on(offered, seed);
+      overload(offered, receivers, 15s);
+      world->set_weather({60ms, 60ms + 20us, 50});
+      EXPECT_GE(overload(offered, receivers, 20s).use, 1.4) << receivers << ", seed " << seed;
+    }
+  }
+}
+
+TEST_F(Congestion, APolicerIsNotFloodedForLongAfterRandomLossHasEnded) {
+  const Path path{640, 0, 0, 1, 20};
+  constexpr std::uint64_t seeds = 24;
+  double loss = 0;
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start_on(path, seed);
+    world->loop().set_bottlenecks(world->address_of(0),
+                                  {.bytes_per_second = 80'000, .burst_bytes = 80'000});
+    overload(path, 1, 24s);
+    world->set_weather({100us, 120us});
+    overload(path, 1, 20s);
+    loss += overload(path, 1, 20s).loss / seeds;
+  }
+  EXPECT_LT(loss, 0.13);
+}
+
 TEST_F(Congestion, DeliveryResumesAfterVeryHeavyRandomLoss) {
   for (const auto& [path, within] : {std::pair{Path{640, 0, 2, 2, 10}, 15s},
                                      {Path{640, 0, 2, 2, 25}, 15s},

@@ -92,6 +92,8 @@ class PathWindow {
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
     queue_.add(now, feedback.excess_delay);
+    const bool is_quiet = ack.in_flight <= quiet_frames_max;
+    if (base_.accept_if_steady(now, ack.round_trip, is_quiet)) queued_losses_ = 0;
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
     const bool is_congested =
@@ -201,6 +203,7 @@ class PathWindow {
   static constexpr Duration pause_unit_min = std::chrono::milliseconds{10};
   static constexpr Duration pause_max = std::chrono::milliseconds{250};
   static constexpr Duration queue_max = std::chrono::milliseconds{250};
+  static constexpr std::uint32_t quiet_frames_max = 6;
   static constexpr float queued_losses_min = 0.15F;
   static constexpr float excused_max = 3;
   static constexpr float growth_max = 1.0F / 16;

@@ -86,7 +86,8 @@ void PolicerLimit::on_lossy_period(double rate, double loss) {
   // The first period may include the policer's burst allowance.
   proven_rate_ = lossy_periods_ == 0 ? 0 : std::max(proven_rate_, rate * (1 - loss));
   if (++lossy_periods_ < lossy_periods_min && !has_limit()) return;
-  const double passed_share = std::min((1 - loss) / (1 - random_loss_), 1.0);
+  // Only half of the random loss counts, so that the next periods correct too high an estimate.
+  const double passed_share = std::min((1 - loss) / (1 - random_loss_ / 2), 1.0);
   policed_rate_ = std::max(rate * passed_share, limit_min / headroom);
   limit_ = headroom * std::max(policed_rate_, remaining_share_min * rate);
   growth_ = 0;

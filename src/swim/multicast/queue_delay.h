@@ -26,14 +26,29 @@ class BaseRoundTrip {
     sampled_at_ = now;
     return sample - std::min(current_, previous_);
   }
+  // Call after add(). A delay that stays the same while few frames are in flight is a longer
+  // route, not a queue. Returns true if it has just become the base.
+  bool accept_if_steady(TimePoint now, Duration sample, bool is_quiet) {
+    const Duration excess = sample - std::min(current_, previous_);
+    if (!is_quiet || 8 * std::chrono::abs(sample - steady_) >= excess) {
+      steady_ = sample;
+      steady_since_ = now;
+    }
+    if (now - steady_since_ < std::max(steady_time_min, 4 * sample)) return false;
+    current_ = previous_ = std::min(sample, steady_);
+    return true;
+  }
 
  private:
   static constexpr Duration period = std::chrono::seconds{5};
+  static constexpr Duration steady_time_min = std::chrono::milliseconds{500};
 
   Duration current_ = Duration::max();
   Duration previous_ = Duration::max();
   TimePoint period_end_ = TimePoint::min();
   TimePoint sampled_at_{};
+  Duration steady_{};
+  TimePoint steady_since_{};
 };
 
 // Tells a queue from jitter: a queue delays consecutive frames by about the same time. Acks that
