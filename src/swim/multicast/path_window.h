@@ -92,7 +92,9 @@ class PathWindow {
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
     if (is_first) return std::nullopt;
     queue_.add(now, feedback.excess_delay);
-    const bool is_quiet = ack.in_flight <= quiet_frames_max;
+    // Without loss, a longer route costs little, and several senders can keep a long queue steady.
+    const bool is_quiet =
+        ack.in_flight <= quiet_frames_max && queued_losses_ > queued_losses_min / 4;
     if (base_.accept_if_steady(now, ack.round_trip, is_quiet)) queued_losses_ = 0;
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
