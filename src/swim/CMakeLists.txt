@@ -20,7 +20,7 @@ gossipod_layer(swim UNIT protocol
           detector/lost_pings.cc detector/probe_schedule.cc detector/prober.cc
           detector/responder.cc detector/sender_watch.cc detector/verdicts.cc
           multicast/broadcasts.cc multicast/congestion_control.cc multicast/inbox.cc
-          multicast/multicast.cc multicast/origin_names.cc multicast/outbox.cc
+          multicast/multicast.cc multicast/outbox.cc
           multicast/peer_repair.cc multicast/policer_limit.cc
           multicast/received_session.cc multicast/recipient.cc multicast/recipients.cc
           multicast/route_finder.cc multicast/support_check.cc

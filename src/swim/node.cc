@@ -311,7 +311,6 @@ void Node::on_message(TimePoint now, const Arrival& arrival, const wire::Message
     void operator()(const wire::Ping& m) const {
       p.responder.on_ping(now, arrival.from, m);
       p.anti_entropy.on_ping(now, sender, m);
-      p.broadcasts.on_ping(m);
       p.strangers.on_ping(now, answer_to(arrival.from, m.source_address, m.source_port), m);
       if (p.state) p.state->on_ping(now, m);
     }
@@ -399,7 +398,6 @@ void Node::on_stream_message(TimePoint now, StreamId stream, const Endpoint& fro
   Parts& p = *parts_;
   p.gossip.on_input(now);
   p.sender_watch.on_stream_message(now, stream, from, message);
-  if (const auto* ping = std::get_if<wire::Ping>(&message)) p.broadcasts.on_ping(*ping);
   if (stream.incoming()) {
     p.on_request(now, stream, from, message);
   } else if (const auto exchange = p.exchanges.take(stream)) {

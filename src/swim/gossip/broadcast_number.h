@@ -3,7 +3,7 @@
 // hash. The long mark carries the whole number. Both forms identify the same broadcast, and two
 // broadcasts collide with a probability of 2^-63.
 //
-// The numbers of origin_names.h and gossip_number.h have no short mark.
+// The numbers of gossip_number.h have no short mark.
 #pragma once
 
 #include <gossipod/bytes.h>

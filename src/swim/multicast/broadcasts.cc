@@ -10,6 +10,18 @@
 #include "swim/multicast/session_number.h"
 
 namespace gossipod::swim {
+namespace {
+
+// For a broadcast that is not multicast.
+std::int64_t draw_number(Rng& rng, Bytes payload) {
+  while (true) {
+    const auto id = static_cast<std::uint32_t>(rng.next() >> 33U);
+    const std::int64_t number = broadcast_number(id, payload);
+    if (id != 0 && !has_session_tag(number)) return number;
+  }
+}
+
+}  // namespace
 
 // --- Sending
 
@@ -21,9 +33,7 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
   } else {
     // At Level::basic every member gets it directly, without a marker.
     const std::int64_t number =
-        context_.config.level == Level::basic
-            ? 0
-            : draw_named_number(context_.rng, context_.config.name, payload);
+        context_.config.level == Level::basic ? 0 : draw_number(context_.rng, payload);
     if (!gossip(now, {number, payload, {now, {}, context_.config.name}})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
@@ -93,9 +103,6 @@ Result<void> Broadcasts::accept(TimePoint now, OwnMessage message,
 }
 
 void Broadcasts::settle(TimePoint now) {
-  while (const auto one = origins_.poll(now)) {
-    context_.deliver(now, {.from = one->from, .payload = one->payload, .sender_name = one->origin});
-  }
   if (!multicast_) return;
   multicast_->watch(now);
   Outbox* const outbox = multicast_->outbox();
@@ -172,7 +179,6 @@ bool Broadcasts::on_user_message(TimePoint now, const Arrival& arrival, Bytes pa
 
 void Broadcasts::on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
                                  std::string_view name) {
-  if (!comparison_.on()) origins_.remember(number, name);
   if (log_.contains(number)) return;
   announced_.add(arrival.at, arrival.from, number, name);
   const auto found = std::ranges::find(unnamed_, number, &Unnamed::number);
@@ -186,9 +192,6 @@ void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadc
   const std::int64_t number = broadcast.number;
   const Bytes payload = broadcast.payload;
   Provenance& provenance = broadcast.provenance;
-  if (!comparison_.on() && provenance.origin_name != wire::announced_name) {
-    origins_.remember(number, provenance.origin_name);
-  }
   if (log_.contains(number)) {
     if (const auto* known = recent_.find(number)) {
       dissemination_.on_heard(known->ticket, arrival.from);
@@ -204,17 +207,12 @@ void Broadcasts::on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadc
     }
     provenance.origin_name = std::move(name);
   }
-  if (provenance.origin_name.empty()) {
-    provenance.origin_name = origins_.find(table_, number, payload);
-  }
-  // Before it is logged, because on_multicast() skips logged numbers.
   const auto copy = offer_to_multicast(now, broadcast);
   if (copy == Copy::ignored) return;
   if (log_.add(number, arrival.at) == BroadcastLog::Seen::full) return context_.drop_overload(now);
   forward(now, arrival.from, broadcast);
   // An earlier process of this member may have received what is older than this one.
   if (copy == Copy::unknown && provenance.sent_at.value_or(now) >= context_.started) {
-    if (provenance.origin_name.empty() && origins_.hold(now, arrival.from, number, payload)) return;
     context_.deliver(
         now, {.from = arrival.from, .payload = payload, .sender_name = provenance.origin_name});
   }
@@ -225,9 +223,7 @@ Broadcasts::Copy Broadcasts::offer_to_multicast(TimePoint now, const GossipedBro
   const auto& [sent_at, encoded_id, origin_name] = broadcast.provenance;
   auto id = wire::decode_message_id(as_bytes(encoded_id));
   if (!id && multicast_) id = multicast_->identify(broadcast.number);
-  if (!id) {
-    return is_multicast_copy(broadcast.number, broadcast.payload) ? Copy::ignored : Copy::unknown;
-  }
+  if (!id) return has_session_tag(broadcast.number) ? Copy::ignored : Copy::unknown;
   Multicast& multicast = open_multicast();
   if (sent_at) {
     multicast.on_copy(now, *id, {.payload = broadcast.payload, .accepted = *sent_at}, origin_name);
@@ -284,16 +280,11 @@ void Broadcasts::keep(TimePoint now, const GossipedBroadcast& broadcast,
 
 void Broadcasts::on_frame(TimePoint now, const Arrival& arrival,
                           const wire::MulticastBytes& bytes) {
-  if (!comparison_.on()) return origins_.on_frame(table_, bytes.frame, bytes.origin_name);
-  open_multicast().on_frame(now, arrival, bytes);
+  if (comparison_.on()) open_multicast().on_frame(now, arrival, bytes);
 }
 
-void Broadcasts::on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
+void Broadcasts::on_multicast(TimePoint now, const ReceivedOrigin& origin,
                               const StoredMessage& message) {
-  // The gossiped copy of an older release was delivered before the session was known.
-  if (!has_session_tag(number) && log_.contains(number)) {
-    return context_.reporter.count(Counter::broadcasts_repeated);
-  }
   const bool is_listed_only = origin.name.empty() && origin.member;
   context_.deliver(
       now, {.from = origin.endpoint,

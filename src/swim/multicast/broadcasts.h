@@ -22,7 +22,6 @@
 #include "swim/members/comparison.h"
 #include "swim/members/node_view.h"
 #include "swim/multicast/multicast.h"
-#include "swim/multicast/origin_names.h"
 #include "wire/nack_meaning.h"
 
 namespace gossipod::swim {
@@ -61,9 +60,6 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   void on_marker(TimePoint now, const Arrival& arrival, const wire::BroadcastMarker& marker);
   void on_announcement(TimePoint now, const Arrival& arrival, std::int64_t number,
                        std::string_view name);
-  void on_ping(const wire::Ping& ping) {
-    if (ping.session != 0 && !comparison_.on()) origins_.on_session(ping.session, ping.source_node);
-  }
   // Returns false if the user message has no marker.
   bool on_user_message(TimePoint now, const Arrival& arrival, Bytes payload);
   void on_gossip_copy(TimePoint now, const GossipCopy& copy);
@@ -74,7 +70,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
     if (multicast_) multicast_->on_deadline(now);
   }
   [[nodiscard]] TimePoint next_deadline() const {
-    return std::min(origins_.next_deadline(), multicast_ ? multicast_->next_deadline() : never);
+    return multicast_ ? multicast_->next_deadline() : never;
   }
 
   // --- Output
@@ -114,7 +110,7 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   };
 
   void on_gossip(TimePoint now, const Arrival& arrival, GossipedBroadcast broadcast);
-  void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
+  void on_multicast(TimePoint now, const ReceivedOrigin& origin,
                     const StoredMessage& message) override;
   void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) override;
 
@@ -130,7 +126,6 @@ class Broadcasts final : private BroadcastsParts, private MulticastReceiver {
   void keep(TimePoint now, const GossipedBroadcast& broadcast,
             const std::optional<Dissemination::Ticket>& ticket);
 
-  OriginNames origins_;
   Marker marker_;
   std::vector<Unnamed> unnamed_;
   TimePoint refuses_from_ = never;

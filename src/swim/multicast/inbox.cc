@@ -257,7 +257,7 @@ Inbox::Outcome Inbox::add(TimePoint now, TimePoint arrived, Origin& origin,
                       message->accepted >= context_.started;
   if (wanted) {
     origin.first_new = std::min(origin.first_new, piece.index);
-    receiver_.on_multicast(now, origin, GossipNumber::of(origin.session, piece.index), *message);
+    receiver_.on_multicast(now, origin, *message);
   }
   if (message->accepted < context_.started && !from_peer) {
     origin.old = {piece.index, to_wire_milliseconds(context_.started - message->accepted)};

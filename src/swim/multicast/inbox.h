@@ -20,7 +20,7 @@ class MulticastReceiver {
  public:
   virtual ~MulticastReceiver() = default;
   // `number` identifies a gossiped copy of the message.
-  virtual void on_multicast(TimePoint now, const ReceivedOrigin& origin, std::int64_t number,
+  virtual void on_multicast(TimePoint now, const ReceivedOrigin& origin,
                             const StoredMessage& message) = 0;
   virtual void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) = 0;
 };

@@ -1,8 +1,8 @@
 // The number of a multicast session: 25 random bits, a constant tag of 14 bits, 13 random bits, and
-// a 12-bit hash of the origin's name. Releases before 0.6 draw all bits at random.
+// a 12-bit hash of the origin's name.
 //
 // The hash tells the origin from another member that uses its address later. The tag is also in the
-// number of a gossiped copy, which is all that older releases forward of its marker.
+// number of a gossiped copy, whose marker may have no room for the message's ID.
 #pragma once
 
 #include <cstdint>

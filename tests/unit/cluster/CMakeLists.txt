@@ -2,7 +2,7 @@ gossipod_test(unit_cluster
   USES cluster
   SOURCES
     advertised_test.cc check_config_test.cc concurrent_leaves_test.cc
-    face_test.cc key_usage_test.cc leave_without_gossip_test.cc metadata_test.cc old_relay_test.cc
+    face_test.cc key_usage_test.cc leave_without_gossip_test.cc metadata_test.cc
     operation_results_test.cc own_address_test.cc packet_connection_guards_test.cc parts_test.cc
     pending_test.cc
     relayed_leave_test.cc reliable_size_test.cc sender_name_test.cc timeouts_test.cc
