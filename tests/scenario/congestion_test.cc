@@ -1,7 +1,10 @@
 // A sender that broadcasts faster than a link can carry, in virtual time.
 #include <gtest/gtest.h>
 
+#include <algorithm>
+#include <ranges>
 #include <string>
+#include <tuple>
 #include <utility>
 
 #include "delivery.h"
@@ -20,6 +23,10 @@ struct Path {
   [[nodiscard]] VirtualBottleneck link() const {
     return {static_cast<std::uint64_t>(bytes_per_second()),
             static_cast<std::size_t>(bytes_per_second() * queue_ms / 1000)};
+  }
+  [[nodiscard]] VirtualBottleneck policer(int burst_ms = 1000) const {
+    return {.bytes_per_second = static_cast<std::uint64_t>(bytes_per_second()),
+            .burst_bytes = static_cast<std::size_t>(bytes_per_second() * burst_ms / 1000)};
   }
 };
 
@@ -126,9 +133,7 @@ TEST_F(Congestion, TheRateSettlesBehindAPolicer) {
                              Path{2000, 0, 40, 9}, Path{10'000, 0, 4, 3}}) {
       SCOPED_TRACE(testing::Message() << path.kbit << " kbit, burst " << burst_ms);
       start_on(path);
-      VirtualBottleneck policer = path.link();
-      policer.burst_bytes = policer.bytes_per_second * static_cast<unsigned>(burst_ms) / 1000;
-      world->loop().set_bottlenecks(world->address_of(0), policer);
+      world->loop().set_bottlenecks(world->address_of(0), path.policer(burst_ms));
       overload(path, path.receivers, 10s);  // the search for the rate
       const Usage usage = overload(path, path.receivers, 30s);
       EXPECT_GE(usage.use, 0.7);
@@ -143,8 +148,7 @@ TEST_F(Congestion, TheRatePassesThatOfAPolicerInSmallSteps) {
   const Path path{800, 0, 0, 1};
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     start_on(path, seed);
-    world->loop().set_bottlenecks(world->address_of(0),
-                                  {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+    world->loop().set_bottlenecks(world->address_of(0), path.policer());
     overload(path, 1, 10s);
     double worst = 0;
     for (int second = 0; second < 30; ++second) worst = std::max(worst, overload(path, 1, 1s).loss);
@@ -162,8 +166,7 @@ TEST_F(Congestion, APolicerIsFoundAlthoughItsLossVaries) {
   };
   for (std::uint64_t seed = 1; seed <= 40; ++seed) {
     start_on({.receivers = 1}, seed);
-    world->loop().set_bottlenecks(world->address_of(0),
-                                  {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+    world->loop().set_bottlenecks(world->address_of(0), Path{800}.policer());
     send_for_ten_seconds();  // the search for the rate
     EXPECT_LT(loss_during(send_for_ten_seconds), 0.1) << seed;
   }
@@ -176,9 +179,7 @@ TEST_F(Congestion, APolicerIsUsedWellDespiteRandomLoss) {
       SCOPED_TRACE(testing::Message()
                    << path.kbit << " kbit, " << path.loss_percent << " %, seed " << seed);
       start_on(path, seed);
-      VirtualBottleneck policer = path.link();
-      policer.burst_bytes = policer.bytes_per_second;
-      world->loop().set_bottlenecks(world->address_of(0), policer);
+      world->loop().set_bottlenecks(world->address_of(0), path.policer());
       overload(path, path.receivers, 10s);  // the search for the rate
       EXPECT_GE(overload(path, path.receivers, 40s).use, 0.7);
       world->loop().set_bottlenecks(world->address_of(0), {});
@@ -191,18 +192,38 @@ TEST_F(Congestion, APolicerInFrontOfOneReceiverIsUsedDespiteRandomLoss) {
   const Path path{640, 0, 2, 3, 5};
   for (std::uint64_t seed = 1; seed <= 8; ++seed) {
     start_on(path, seed);
-    world->loop().set_bottlenecks(world->address_of(1), {},
-                                  {.bytes_per_second = 80'000, .burst_bytes = 40'000});
+    world->loop().set_bottlenecks(world->address_of(1), {}, path.policer(500));
     overload(path, 1, 40s);
     EXPECT_GE(use_by(1, path, 40s), 0.7) << seed;
+  }
+}
+
+TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthersDespiteRandomLoss) {
+  const Path path{640, 0, 2, 3, 5};
+  for (std::uint64_t seed = 1; seed <= 4; ++seed) {
+    start_on(path, seed);
+    world->loop().set_bottlenecks(world->address_of(1), {}, path.policer(500));
+    for (int second = 0; second < 30; ++second) {
+      overload(path, 1, 1s);
+      ASSERT_LT(lacking(2), 300U) << "seed " << seed;  // one second's messages
+    }
+  }
+}
+
+TEST_F(Congestion, APolicerWithRandomLossCausesNoSpellsAtALowRate) {
+  const Path path{640, 0, 0, 1, 10};
+  for (std::uint64_t seed = 1; seed <= 16; ++seed) {
+    start_on(path, seed);
+    world->loop().set_bottlenecks(world->address_of(0), path.policer());
+    overload(path, 1, 10s);  // the search for the rate
+    for (int period = 0; period < 12; ++period) EXPECT_GE(overload(path, 1, 5s).use, 0.5) << seed;
   }
 }
 
 TEST_F(Congestion, APolicerInFrontOfOneReceiverDoesNotDelayTheOthers) {
   const Path offered{800, 0, 2, 3};
   start_on(offered);
-  world->loop().set_bottlenecks(world->address_of(1), {},
-                                {.bytes_per_second = 32'000, .burst_bytes = 8'000});
+  world->loop().set_bottlenecks(world->address_of(1), {}, Path{256}.policer(250));
   for (int second = 0; second < 30; ++second) {
     overload(offered, 1, 1s);
     EXPECT_LT(lacking(2), 200U) << second;  // half a second's messages
@@ -214,8 +235,7 @@ TEST_F(Congestion, APolicerInFrontOfOneReceiverIsNotFlooded) {
     const Path path{400, 0, 0, senders_count + 1};
     start_on(path);
     const auto slow = static_cast<std::size_t>(senders_count);
-    world->loop().set_bottlenecks(world->address_of(slow), {},
-                                  {.bytes_per_second = 50'000, .burst_bytes = 50'000});
+    world->loop().set_bottlenecks(world->address_of(slow), {}, path.policer());
     for (std::size_t i = 0; i < 12'000; ++i, world->run_for(5ms)) {
       ASSERT_TRUE(send(i % slow, message_bytes));
     }
@@ -228,8 +248,7 @@ TEST_F(Congestion, APolicerInFrontOfOneReceiverIsNotFlooded) {
 TEST_F(Congestion, APolicerIsRememberedBetweenBursts) {
   const Path path{800, 0, 0, 1};
   start_on(path);
-  world->loop().set_bottlenecks(world->address_of(0),
-                                {.bytes_per_second = 100'000, .burst_bytes = 100'000});
+  world->loop().set_bottlenecks(world->address_of(0), path.policer());
   for (int burst = 0; burst < 6; ++burst, world->run_for(8s)) {
     for (int i = 0; i < 1'000; ++i) ASSERT_TRUE(send(0, message_bytes));
   }
@@ -240,8 +259,7 @@ TEST_F(Congestion, APolicerIsRememberedBetweenBursts) {
 TEST_F(Congestion, TheRateRecoversOnceAPolicerIsGone) {
   const Path path{256, 0, 2, 3};
   start_on(path);
-  world->loop().set_bottlenecks(world->address_of(0),
-                                {.bytes_per_second = 32'000, .burst_bytes = 8'000});
+  world->loop().set_bottlenecks(world->address_of(0), Path{256}.policer(250));
   overload(path, path.receivers, 15s);
   world->loop().set_bottlenecks(world->address_of(0), {});
   for (int i = 0; i < 5'000; ++i) ASSERT_TRUE(send(0, message_bytes));  // 3 minutes at that rate
@@ -307,6 +325,30 @@ TEST_F(Congestion, SeveralSendersShareTheShortQueueOfASlowReceiver) {
     EXPECT_GE(use_by(slow, path, 30s), 0.7) << senders_count;
     EXPECT_LT(loss_at(slow), loss_max) << senders_count;
     EXPECT_EQ(world->count(swim::Event::Kind::suspect), 0U);
+  }
+}
+
+TEST_F(Congestion, SeveralSendersKeepTheLongQueueOfASlowReceiverShort) {
+  const Path path{240, 10'000};
+  for (const auto& [senders_count, gap] : {std::pair{4U, 0s}, {4U, 4s}, {8U, 2s}}) {
+    SCOPED_TRACE(testing::Message() << senders_count << " senders, " << gap.count() << " s apart");
+    start_without_fallback(senders_count + 1);  // virtual TCP has no bottleneck
+    world->loop().set_bottlenecks(world->address_of(0), {}, path.link());
+    const TimePoint began = world->now();
+    for (std::size_t sender = 1; sender <= senders_count; ++sender, world->run_for(gap)) {
+      for (int i = 0; i < 1'500; ++i) ASSERT_TRUE(send(sender, message_bytes));
+    }
+    while (world->now() < began + 60s) {
+      world->send(1, 0, std::to_string(senders.size()));
+      const std::size_t seen = world->received().size();
+      world->run_for(3s);
+      EXPECT_TRUE(std::ranges::any_of(
+          world->received() | std::views::drop(seen),
+          [&](const Received& one) { return one.data == std::to_string(senders.size()); }));
+    }
+    const auto delivered = std::ranges::count(world->received(), 0U, &Received::by);
+    EXPECT_GE(static_cast<double>(delivered) * message_bytes / (60 * path.bytes_per_second()), 0.8);
+    EXPECT_LT(world->counter(0, Counter::broadcasts_repeated), 20U);
   }
 }
 
@@ -396,14 +438,31 @@ TEST_F(Congestion, ALossyRouteThatGrowsLongerIsNotMistakenForIt) {
   }
 }
 
+TEST_F(Congestion, ARouteThatGrowsMuchLongerOrJittersIsNotMistakenForIt) {
+  constexpr std::uint64_t seeds = 8;
+  // At 300 ms, the receiver's window has no room for both the offered 1.5 and retransmissions.
+  for (const auto& [one_way, jitter, loss_percent, use_min] :
+       {std::tuple{150ms, 0ms, 0, 1.3}, {150ms, 0ms, 5, 0.95}, {50ms, 20ms, 5, 1.3}}) {
+    const Path offered{960, 0, 40, 1, loss_percent};
+    double use = 0;
+    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+      start_on(offered, seed);
+      overload(offered, 1, 15s);
+      world->set_weather(
+          {one_way, one_way + jitter + 20us, 10U * static_cast<unsigned>(loss_percent)});
+      use += overload(offered, 1, 20s).use / seeds;
+    }
+    EXPECT_GE(use, use_min) << one_way.count() << " ms, " << loss_percent << " %";
+  }
+}
+
 TEST_F(Congestion, APolicerIsNotFloodedForLongAfterRandomLossHasEnded) {
   const Path path{640, 0, 0, 1, 20};
   constexpr std::uint64_t seeds = 24;
   double loss = 0;
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     start_on(path, seed);
-    world->loop().set_bottlenecks(world->address_of(0),
-                                  {.bytes_per_second = 80'000, .burst_bytes = 80'000});
+    world->loop().set_bottlenecks(world->address_of(0), path.policer());
     overload(path, 1, 24s);
     world->set_weather({100us, 120us});
     overload(path, 1, 20s);

@@ -121,6 +121,12 @@ TimePoint CongestionControl::on_ack(TimePoint now) {
 }
 
 void CongestionControl::on_feedback(TimePoint now, const PathFeedback& feedback) {
+  if (feedback.has_longer_route) {  // the last reductions were mistaken
+    reduced_at_ = TimePoint::min();
+    congested_rate_ = 0;
+    experiment_.reset();
+    policer_.restart(now);
+  }
   queue_.add(now, feedback.excess_delay);
   longest_round_trip_ =
       std::max(feedback.round_trip, longest_round_trip_ - longest_round_trip_ / 8);

@@ -20,6 +20,7 @@ constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
 constexpr Duration origin_patience = 750ms;  // longer than a pause and a lost frame
+constexpr Duration queue_patience = 10s;     // while its frames may wait behind those of others
 constexpr Duration repair_patience = 5s;     // messages are kept while another member catches up
 
 wire::DataFrame peer_header_for(const wire::MessageId& id) {
@@ -198,7 +199,7 @@ void Inbox::on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origi
   on_origin_header(now, origin, frame);
   origin.lost_frames.on_frame(frame.token, frame.serial);
   const Pieces pieces = add_pieces(now, arrival, origin, frame);
-  if (pieces.progressed) origin.origin_progress_at = now;
+  if (pieces.progressed) origin_progress_at_ = origin.origin_progress_at = now;
   // A gossiped copy may have opened the gap already, without an ack.
   const bool skips = frame.sent > std::max(origin.frames_end, origin.messages.next());
   origin.frames_end = std::max(origin.frames_end, pieces.end);
@@ -222,7 +223,9 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
   if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
   if (has_helped) --origin.acks_owed;
   // Its own link may be what slows the origin down, and repairs by peers would flood it.
-  const bool is_served = origin.origin_progress_at > now - origin_patience;
+  const bool may_be_queued = !origin.absent && origin_progress_at_ > now - origin_patience;
+  const bool is_served =
+      origin.origin_progress_at > now - (may_be_queued ? queue_patience : origin_patience);
   if (origin.messages.has_gaps() && !is_served) acknowledge(now, arrival, frame, origin);
   peers_.on_offer(now, arrival.from, origin, frame);
 }

@@ -41,6 +41,8 @@ class Inbox : private NodeView {
   void ask_origin(TimePoint now, const wire::MessageId& id);
   // For a copy without an ID. Returns nullopt if the session is unknown.
   [[nodiscard]] std::optional<wire::MessageId> identify(const GossipNumber& number) const;
+  // When any origin last sent something new.
+  [[nodiscard]] TimePoint origin_progress_at() const { return origin_progress_at_; }
   // True if the message has arrived, or is no longer expected.
   [[nodiscard]] bool has(const wire::MessageId& id) const;
   // The members that may still wait for an ack of this node.
@@ -94,6 +96,7 @@ class Inbox : private NodeView {
   TimePoint last_return_ = TimePoint::min();
   TimePoint review_at_ = never;
   TimePoint reviewed_at_{};
+  TimePoint origin_progress_at_ = TimePoint::min();
 
   // The origins that sent frames in the current and the previous second share the socket buffer.
   std::uint64_t period_ = 1;

@@ -42,7 +42,7 @@ void Multicast::on_frame(TimePoint now, const Arrival& arrival, const wire::Mult
     forward(now, arrival, *relay, origin_name);
   } else if (auto& ack = *std::get_if<wire::AckFrame>(&*frame); is_own(ack.session)) {
     ack.lost_frames = lost_frames;
-    outbox_->on_ack(now, arrival, ack);
+    outbox_->on_ack(now, arrival, ack, inbox_.origin_progress_at() > now - multicast_retention);
   } else {
     inbox_.on_peer_ack(now, arrival.from, ack);
   }

@@ -113,7 +113,8 @@ void Outbox::release(TimePoint now) {
 
 // --- Acks and timers
 
-void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack) {
+void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack,
+                    bool is_shared) {
   Recipient* const recipient = ack.session == session_ ? recipients_.find_sender(ack) : nullptr;
   if (recipient == nullptr) return context_.reporter.count(Counter::drop_unexpected);
   const auto relay_row = ack.relayed ? table_.find(arrival.from) : std::nullopt;
@@ -122,9 +123,9 @@ void Outbox::on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame&
   const bool changes_review = recipient->acked() <= stable_ || recipient->needs_gossip();
   if (!ack.relayed || relay) routes_.on_ack(now, *recipient, relay);
   const TimePoint arrived = actual_time(arrival, now) + arrival.held;
-  const auto feedback =
-      recipient->on_ack(now, {arrived, congestion_.on_ack(now), congestion_.random_loss()}, ack,
-                        window_, longest_datagram(context_.config));
+  const auto feedback = recipient->on_ack(
+      now, {arrived, congestion_.on_ack(now), congestion_.random_loss(), is_shared}, ack, window_,
+      longest_datagram(context_.config));
   if (feedback) congestion_.on_feedback(now, *feedback);
   queue_if_ready(*recipient);
   review_by(changes_review ? now : recipient->next_deadline());

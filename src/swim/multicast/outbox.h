@@ -29,7 +29,8 @@ class Outbox : private NodeView {
   [[nodiscard]] std::size_t credit(TimePoint now);  // as in Node
   // With `also_gossip`, poll_gossip() returns it even if no member needs that.
   void add(TimePoint now, OwnMessage message, bool also_gossip);
-  void on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack);
+  // `is_shared`: other members have sent messages that a slow member may still lack.
+  void on_ack(TimePoint now, const Arrival& arrival, const wire::AckFrame& ack, bool is_shared);
   // A receiver asks whether this node still serves the session.
   void on_inquiry(const Endpoint& from);
   // Notices changes of the member table.

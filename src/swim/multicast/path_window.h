@@ -13,11 +13,13 @@
 #include "swim/multicast/heavy_loss.h"
 #include "swim/multicast/lost_frames.h"
 #include "swim/multicast/queue_delay.h"
+#include "swim/multicast/steady_delay.h"
 
 namespace gossipod::swim {
 
 // What one ack shows about the frames since the previous one.
 struct PathFeedback {
+  std::uint32_t member = 0;  // its token
   TimePoint first_sent_at{};
   TimePoint last_sent_at{};
   Duration round_trip{};    // of the last one
@@ -28,6 +30,8 @@ struct PathFeedback {
   bool lost_all_data = false;        // only requests have arrived, as on a path that has narrowed
   TimePoint lossless_since = never;  // see LossHistory
   bool is_overloaded = false;        // see HeavyLoss::is_confirmed()
+  bool is_held_back = false;         // see HeavyLoss::is_recent()
+  bool has_longer_route = false;     // which has so far passed for a queue
 };
 
 class PathWindow {
@@ -65,6 +69,7 @@ class PathWindow {
     std::optional<std::uint8_t> lost_frames{};  // as in wire::AckFrame, which a relay leaves out
     TimePoint active_since{};                   // see CongestionControl::on_ack()
     double random_loss = 0;                     // see PolicerLimit
+    bool is_shared = false;                     // other members are sending too
     bool follows_timeout = false;
     bool follows_outage = false;
     bool shows_progress = true;  // new bytes of messages have arrived
@@ -73,29 +78,33 @@ class PathWindow {
   // The first ack shows nothing, because its round trip may already include a queue.
   std::optional<PathFeedback> on_ack(TimePoint now, const Ack& ack) {
     const bool is_first = !base_.is_known();
-    base_.forget_if_older(ack.active_since);
+    const Duration base_before = base_.get();
+    // Acks also pause while their frames wait in a long queue.
+    base_.forget_if_older(std::min(ack.active_since, ack.sent_at - std::chrono::seconds{1}));
     const std::size_t frame_bytes = unanswered_bytes_ / std::max(ack.in_flight, 1U);
     const std::uint32_t missing = missing_frames(ack);
     watch_for_overload(now, ack, missing);
     history_.add(now, ack.answered, missing);
-    const PathFeedback feedback{.first_sent_at = unanswered_since_,
-                                .last_sent_at = ack.sent_at,
-                                .round_trip = ack.round_trip,
-                                .excess_delay = base_.add(now, ack.round_trip),
-                                .sent_bytes = frame_bytes * ack.answered,
-                                .missing_bytes = missing_bytes(ack, missing, frame_bytes),
-                                .lost_bytes = frame_bytes * congested_frames(ack, missing),
-                                .lost_all_data = ack.answered > 2 && !ack.shows_progress,
-                                .lossless_since = history_.lossless_since(),
-                                .is_overloaded = heavy_loss_.is_confirmed(now)};
+    PathFeedback feedback{.first_sent_at = unanswered_since_,
+                          .last_sent_at = ack.sent_at,
+                          .round_trip = ack.round_trip,
+                          .excess_delay = base_.add(now, ack.round_trip),
+                          .sent_bytes = frame_bytes * ack.answered,
+                          .missing_bytes = missing_bytes(ack, missing, frame_bytes),
+                          .lost_bytes = frame_bytes * congested_frames(ack, missing),
+                          .lost_all_data = ack.answered > 2 && !ack.shows_progress,
+                          .lossless_since = history_.lossless_since(),
+                          .is_overloaded = heavy_loss_.is_confirmed(now),
+                          .is_held_back = is_overloaded_};
     unanswered_bytes_ = frame_bytes * (ack.in_flight - ack.answered);
     unanswered_since_ = std::max(unanswered_since_, ack.sent_at);
+    // The full windows of several senders would queue up for seconds in front of a slow member.
+    if (is_first && ack.is_shared) frames_ = std::min(frames_, frames_initial);
     if (is_first) return std::nullopt;
+    // The losses so far came with a delay that was no queue.
+    if (base_.get() > base_before + route_growth_min) queued_losses_ = 0;
+    watch_route(now, ack, feedback);
     queue_.add(now, feedback.excess_delay);
-    // Without loss, a longer route costs little, and several senders can keep a long queue steady.
-    const bool is_quiet =
-        ack.in_flight <= quiet_frames_max && queued_losses_ > queued_losses_min / 4;
-    if (base_.accept_if_steady(now, ack.round_trip, is_quiet)) queued_losses_ = 0;
     const bool is_queued = shows_queue(feedback.lost_bytes > 0);
     drain_if_due(now, ack, !is_queued && feedback.lost_bytes > 0);
     const bool is_congested =
@@ -104,7 +113,7 @@ class PathWindow {
       empty_queue(now, ack, feedback);
     } else if (!is_congested) {
       frames_ =
-          std::min(frames_ + growth(is_queued) * static_cast<float>(ack.answered), frames_max);
+          std::min(frames_ + growth(ack, is_queued) * static_cast<float>(ack.answered), frames_max);
     } else if (feedback.first_sent_at >= reduced_at_) {
       frames_ = std::max(std::min(frames_, static_cast<float>(ack.in_flight)) / 2, frames_min);
       reduced_at_ = now;
@@ -119,19 +128,40 @@ class PathWindow {
   };
 
   // For each answered frame. Per round trip, that is a quarter of the window on a free path, and
-  // otherwise at most a quarter of a frame.
-  [[nodiscard]] float growth(bool is_queued) const {
+  // otherwise at most a quarter of a frame. Until its first reduction, a window in use doubles.
+  [[nodiscard]] float growth(const Ack& ack, bool is_queued) const {
+    if (reduced_at_ == TimePoint::min() && !is_overloaded_) {
+      if (2 * static_cast<float>(ack.in_flight) < frames_) return 0;
+      return is_queued ? 0.25F : 1;
+    }
     if (!is_queued && !is_overloaded_) return 0.25F;
     return std::min({0.25F / frames_, growth_max, is_overloaded_ ? frames_ / 8 : growth_max});
   }
 
   // Probes wait in the same queue. It is emptied whole, or it would become part of the base round
-  // trip.
+  // trip. Other senders may have added to that already, so at least half of the frames go.
+  // Two frames keep the link busy, and so do two senders.
   void empty_queue(TimePoint now, const Ack& ack, const PathFeedback& feedback) {
     if (feedback.first_sent_at < reduced_at_) return;
     const float queued = std::chrono::duration<float>{feedback.excess_delay} / ack.round_trip;
-    frames_ = std::min(frames_, std::max((1 - queued) * static_cast<float>(ack.in_flight), 2.0F));
+    const float kept = std::min(1 - queued, 0.5F) * static_cast<float>(ack.in_flight);
+    frames_ = std::min(frames_, std::max(kept, ack.is_shared ? 1.0F : 2.0F));
     reduced_at_ = now;
+  }
+
+  // Takes back the reductions that a longer route has caused.
+  void watch_route(TimePoint now, const Ack& ack, PathFeedback& feedback) {
+    const SteadyDelay::Route route =
+        steady_.add(now, {ack.round_trip, feedback.excess_delay, queue_.jitter(), ack.in_flight},
+                    queued_losses_ > queued_losses_min / 4);
+    if (route == SteadyDelay::Route::unchanged) return;
+    base_.raise_to(ack.round_trip);
+    queued_losses_ = 0;
+    if (route != SteadyDelay::Route::certain) return;
+    frames_ = std::max(frames_, frames_initial);
+    reduced_at_ = TimePoint::min();
+    feedback.has_longer_route = true;
+    feedback.excess_delay = {};
   }
 
   void watch_for_overload(TimePoint now, const Ack& ack, std::uint32_t missing) {
@@ -151,8 +181,11 @@ class PathWindow {
   bool shows_overload(const Ack& ack, std::uint32_t missing) {
     const float due =
         std::min(excused_ + static_cast<float>(1.3 * ack.random_loss * ack.answered), excused_max);
-    excused_ = std::max(due - static_cast<float>(missing), 0.0F);
-    return static_cast<float>(missing) > due || (ack.follows_timeout && !ack.lost_frames);
+    const auto lost =
+        static_cast<float>(std::max(missing, ack.follows_timeout && !ack.lost_frames ? 1U : 0U));
+    // The next random loss must not reduce the window again at once.
+    excused_ = lost > due ? std::min(static_cast<float>(25 * ack.random_loss), 2.0F) : due - lost;
+    return lost > due;
   }
 
   // After a timeout, the answered frame is an empty request, so the others had all the bytes.
@@ -205,14 +238,16 @@ class PathWindow {
   static constexpr Duration pause_unit_min = std::chrono::milliseconds{10};
   static constexpr Duration pause_max = std::chrono::milliseconds{250};
   static constexpr Duration queue_max = std::chrono::milliseconds{250};
-  static constexpr std::uint32_t quiet_frames_max = 6;
+  static constexpr Duration route_growth_min = std::chrono::milliseconds{25};
   static constexpr float queued_losses_min = 0.15F;
   static constexpr float excused_max = 3;
   static constexpr float growth_max = 1.0F / 16;
   static constexpr float frames_min = 1.0F / 8;
+  static constexpr float frames_initial = 8;
   static constexpr float frames_max = UINT8_MAX;  // the most that an ack can allow
 
   BaseRoundTrip base_;
+  SteadyDelay steady_;
   QueueDelay queue_;
   LossReports losses_;
   LossHistory history_;

@@ -44,9 +44,15 @@ void PolicerLimit::on_feedback(TimePoint now, const PathFeedback& feedback, bool
   period_.answered += static_cast<double>(feedback.sent_bytes);
   if (feedback.is_overloaded) ++period_.overloaded_acks;
   if (!feedback.is_overloaded && period_.overloaded_acks > 0) ++period_.other_acks;
-  if (!is_queued) period_.missing += static_cast<double>(feedback.missing_bytes);
+  const double missing = is_queued ? 0 : static_cast<double>(feedback.missing_bytes);
+  period_.missing += missing;
+  worst_path_.add(feedback, missing);
   if (now - period_.began < period_min || period_.answered < period_bytes_min) return;
 
+  if (const auto others = worst_path_.end_period(period_bytes_min)) {
+    random_loss_ = random_loss_ > 0 ? (random_loss_ + *others) / 2 : *others;
+    return restart(now);
+  }
   const Period ended = std::exchange(period_, {.began = now});
   if (!follows_loss) lossy_since_ = ended.began;
   const double loss = ended.missing / ended.answered;
@@ -88,7 +94,8 @@ void PolicerLimit::on_lossy_period(double rate, double loss) {
   if (++lossy_periods_ < lossy_periods_min && !has_limit()) return;
   // Only half of the random loss counts, so that the next periods correct too high an estimate.
   const double passed_share = std::min((1 - loss) / (1 - random_loss_ / 2), 1.0);
-  policed_rate_ = std::max(rate * passed_share, limit_min / headroom);
+  // A window may have held the rate far below the policer's.
+  policed_rate_ = std::max({rate * passed_share, proven_rate_ / 2, limit_min / headroom});
   limit_ = headroom * std::max(policed_rate_, remaining_share_min * rate);
   growth_ = 0;
 }

@@ -11,6 +11,7 @@
 #include <limits>
 
 #include "swim/multicast/path_window.h"
+#include "swim/multicast/worst_path.h"
 
 namespace gossipod::swim {
 
@@ -46,6 +47,7 @@ class PolicerLimit {
   void on_clean_period(double rate);
 
   Period period_;
+  WorstPath worst_path_;
   double limit_ = unlimited;
   double proven_rate_ = 0;   // the most that the last lossy periods have delivered
   double policed_rate_ = 0;  // the estimate at the last reduction

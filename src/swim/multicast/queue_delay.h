@@ -13,6 +13,7 @@ namespace gossipod::swim {
 class BaseRoundTrip {
  public:
   [[nodiscard]] bool is_known() const { return current_ != Duration::max(); }
+  [[nodiscard]] Duration get() const { return std::min(current_, previous_); }
   void forget_if_older(TimePoint time) {
     if (sampled_at_ < time) *this = {};
   }
@@ -20,35 +21,21 @@ class BaseRoundTrip {
   Duration add(TimePoint now, Duration sample) {
     if (now >= period_end_) {
       previous_ = std::exchange(current_, sample);
-      period_end_ = now + period;
+      period_end_ = now + std::max(period, 8 * sample);  // a long queue takes that long to drain
     }
     current_ = std::min(current_, sample);
     sampled_at_ = now;
-    return sample - std::min(current_, previous_);
+    return sample - get();
   }
-  // Call after add(). A delay that stays the same while few frames are in flight is a longer
-  // route, not a queue. Returns true if it has just become the base.
-  bool accept_if_steady(TimePoint now, Duration sample, bool is_quiet) {
-    const Duration excess = sample - std::min(current_, previous_);
-    if (!is_quiet || 8 * std::chrono::abs(sample - steady_) >= excess) {
-      steady_ = sample;
-      steady_since_ = now;
-    }
-    if (now - steady_since_ < std::max(steady_time_min, 4 * sample)) return false;
-    current_ = previous_ = std::min(sample, steady_);
-    return true;
-  }
+  void raise_to(Duration round_trip) { current_ = previous_ = round_trip; }
 
  private:
   static constexpr Duration period = std::chrono::seconds{5};
-  static constexpr Duration steady_time_min = std::chrono::milliseconds{500};
 
   Duration current_ = Duration::max();
   Duration previous_ = Duration::max();
   TimePoint period_end_ = TimePoint::min();
   TimePoint sampled_at_{};
-  Duration steady_{};
-  TimePoint steady_since_{};
 };
 
 // Tells a queue from jitter: a queue delays consecutive frames by about the same time. Acks that
@@ -62,7 +49,7 @@ class QueueDelay {
     jitter_ += (std::min(step, 3 * jitter_ + resolution) - jitter_) / 8;
     last_ = excess;
     if (group_began_ <= now - group_time) {
-      previous_group_ = group_began_ > now - memory ? group_ : Duration{0};
+      previous_group_ = group_began_ > now - memory - excess ? group_ : Duration{0};
       group_began_ = now;
       group_ = excess;
     }

@@ -28,6 +28,7 @@ constexpr Duration dead_service = multicast_outage_max + multicast_retention;
 // A live member that stops answering may have restarted as an older release.
 constexpr Duration confirmation_timeout = 10s;
 constexpr Duration stall_timeout = std::chrono::seconds{limits::multicast_stall_seconds};
+constexpr MessageIndex gossiped_backlog_max = 4;  // for a silent member with multicast
 // If even the shortest frames with data are lost, retransmissions continue at a low rate.
 constexpr std::uint32_t fruitless_repairs_max = 8;
 
@@ -83,6 +84,7 @@ void Recipient::on_row(const Row& member) {
   }
   incarnation_ = member.incarnation;
   probably_unsupported_ = unsupported;
+  probably_supported_ = member.compares == Row::Compares::yes;
 }
 
 bool Recipient::holds_window(TimePoint now) const {
@@ -138,6 +140,7 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
       .lost_frames = ack.relayed ? std::nullopt : std::optional{ack.lost_frames},
       .active_since = context.active_since,
       .random_loss = context.random_loss,
+      .is_shared = context.is_shared,
       .follows_timeout = timeouts_ > 0,
       .follows_outage = is_silent(),
       .shows_progress = progressed,
@@ -159,7 +162,8 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
   } else {
     schedule_poll(now, window);
   }
-  const auto feedback = path_.on_ack(now, answer);
+  auto feedback = path_.on_ack(now, answer);
+  if (feedback) feedback->member = token_;
   const Duration pause = path_.pause(round_trip_);
   if (pause > Duration{0}) paused_until_ = std::min(paused_until_, now + pause);
   return feedback;
@@ -191,6 +195,7 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   served_ = served_ && (live_ || now - gone_since_ < dead_service);
   if (ends_with_silence_ && (is_silent() || acked_ == window.end())) served_ = false;
   if (!served_) repairs_ = {};
+  lacks_many_ = window.end() > needs_from() + gossiped_backlog_max;
   if (paused_until_ <= now) paused_until_ = never;
   if (poll_due_ || !served_) {
     timer_ = never;  // the request will set it

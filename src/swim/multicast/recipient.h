@@ -47,6 +47,7 @@ class Recipient {
     TimePoint arrived{};       // it may have waited in the socket since
     TimePoint active_since{};  // see CongestionControl::on_ack()
     double random_loss = 0;    // see PolicerLimit
+    bool is_shared = false;    // other members are sending too
   };
   // Returns what the ack shows about congestion.
   std::optional<PathFeedback> on_ack(TimePoint now, AckContext context, const wire::AckFrame& ack,
@@ -104,9 +105,11 @@ class Recipient {
   // True if it has sent an ack, and so implements multicast.
   [[nodiscard]] bool is_confirmed() const { return confirmed_; }
   [[nodiscard]] bool has_ever_acked() const { return round_trip_ >= Duration{0}; }
-  // True if it is live and may be reachable only by gossip.
+  // True if it is live and may be reachable only by gossip. A member with multicast may be silent
+  // because of a queue, which gossiped copies of a backlog would fill further.
   [[nodiscard]] bool needs_gossip() const {
-    return live_ && !confirmed_ && (probably_unsupported_ || is_silent());
+    const bool may_help = !probably_supported_ || support.exempt_to > 0 || !lacks_many_;
+    return live_ && !confirmed_ && (probably_unsupported_ || (is_silent() && may_help));
   }
   // True if it answers pings, but not as a member with multicast does.
   [[nodiscard]] bool lacks_multicast() const { return support.is_missing && needs_gossip(); }
@@ -195,6 +198,8 @@ class Recipient {
   bool ends_with_silence_ = false;
   bool confirmed_ = false;
   bool probably_unsupported_ = false;  // its last ping or ack had no digest
+  bool probably_supported_ = false;    // it had one
+  bool lacks_many_ = false;
   bool awaits_ack_ = false;
   bool poll_due_ = false;
   bool stable_due_ = false;
