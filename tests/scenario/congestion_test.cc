@@ -352,6 +352,23 @@ TEST_F(Congestion, SeveralSendersKeepTheLongQueueOfASlowReceiverShort) {
   }
 }
 
+TEST_F(Congestion, PeersDoNotFloodASlowReceiverWhileItsSendersRun) {
+  constexpr std::size_t senders_count = 8;
+  const Path path{64, 3'400};
+  for (std::uint64_t seed = 1; seed <= 6; ++seed) {
+    start({.members = senders_count + 1, .lacks_framing = [](std::size_t) { return true; }}, seed);
+    world->loop().set_bottlenecks(world->address_of(0), {}, path.link());
+    for (std::size_t i = 0; i < 1'125; ++i, world->run_for(40ms)) {
+      ASSERT_TRUE(send(1 + i % senders_count, message_bytes));
+    }
+    EXPECT_GE(use_by(0, path, 45s), 0.3) << seed;
+    EXPECT_TRUE(world->until(
+        [&] { return world->received().size() >= senders.size() * senders_count; }, 90s))
+        << seed;
+    expect_exactly_once();
+  }
+}
+
 TEST_F(Congestion, PeersDoNotFloodASlowReceiverAfterTheSenderHasCrashed) {
   for (const Path& path : {Path{2000, 50, 2, 3}, Path{512, 150, 20, 3}}) {
     start_on(path);

@@ -15,12 +15,13 @@ using namespace std::chrono_literals;
 // Frames in flight from all origins together. Linux's default socket buffer holds about 180.
 constexpr std::uint32_t shared_window = 96;
 constexpr std::uint32_t window_min = 8;
+constexpr std::uint8_t trial_window = 2;  // for a peer, while the origin still sends too
 // Gossiped copies can circulate for minutes. Frames of the origin end much sooner.
 constexpr Duration session_lifetime = 30min;
 constexpr Duration crowded_session_lifetime = 2 * multicast_outage_max;
 constexpr Duration inbox_review_interval = 50ms;
 constexpr Duration origin_patience = 750ms;  // longer than a pause and a lost frame
-constexpr Duration queue_patience = 10s;     // while its frames may wait behind those of others
+constexpr Duration queue_patience = 10s;     // its frames may wait that long in front of this node
 constexpr Duration repair_patience = 5s;     // messages are kept while another member catches up
 
 wire::DataFrame peer_header_for(const wire::MessageId& id) {
@@ -52,6 +53,10 @@ bool is_reliable(const wire::MessagePiece& piece, const wire::DataFrame& frame,
   if (!from_older_peer || !has_session_tag(GossipNumber::of(frame.session, 0))) return true;
   return piece.index > origin.first_new && piece.content != wire::Content::expired &&
          piece.lifetime_ms == 0;
+}
+
+bool seems_to_run(TimePoint now, const ReceivedOrigin& origin) {
+  return !origin.absent && origin.origin_heard_at > now - queue_patience;
 }
 
 }  // namespace
@@ -196,15 +201,23 @@ void Inbox::on_data(TimePoint now, const Arrival& arrival, wire::DataFrame frame
 
 void Inbox::on_origin_frame(TimePoint now, const Arrival& arrival, Origin& origin,
                             const wire::DataFrame& frame) {
+  const bool answers_inquiry = origin.inquiries > 0;
   on_origin_header(now, origin, frame);
   origin.lost_frames.on_frame(frame.token, frame.serial);
   const Pieces pieces = add_pieces(now, arrival, origin, frame);
-  if (pieces.progressed) origin_progress_at_ = origin.origin_progress_at = now;
+  if (pieces.progressed) {
+    origin_progress_at_ = origin.origin_progress_at = now;
+    origin.lost_at_progress = origin.lost_frames.count();
+  }
   // A gossiped copy may have opened the gap already, without an ack.
   const bool skips = frame.sent > std::max(origin.frames_end, origin.messages.next());
   origin.frames_end = std::max(origin.frames_end, pieces.end);
   origin.messages.set_stable(frame.stable);
   on_news(now, origin, PeerRepair::origin_silence);
+  // It is still serving a slow member. Offers wait until it leaves an inquiry unanswered.
+  if (answers_inquiry && origin.offer_at != never && !origin.messages.has_gaps()) {
+    origin.offer_at += PeerRepair::origin_silence;
+  }
   if (frame.wants_ack || pieces.new_gap || skips) acknowledge(now, arrival, frame, origin);
 }
 
@@ -222,12 +235,18 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
   const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
   if (!frame.wants_ack || !(frame.pieces.empty() || has_helped)) return;
   if (has_helped) --origin.acks_owed;
-  // Its own link may be what slows the origin down, and repairs by peers would flood it.
-  const bool may_be_queued = !origin.absent && origin_progress_at_ > now - origin_patience;
-  const bool is_served =
-      origin.origin_progress_at > now - (may_be_queued ? queue_patience : origin_patience);
-  if (origin.messages.has_gaps() && !is_served) acknowledge(now, arrival, frame, origin);
+  if (needs_repair(now, origin, has_helped)) acknowledge(now, arrival, frame, origin);
   peers_.on_offer(now, arrival.from, origin, frame);
+}
+
+// This node's own link may be what slows the origin down, and repairs by peers would flood it.
+bool Inbox::needs_repair(TimePoint now, const Origin& origin, bool continues) {
+  const bool is_served = origin.origin_progress_at > now - origin_patience;
+  if (is_served || !origin.messages.has_gaps()) return false;
+  if (!seems_to_run(now, origin)) return true;
+  const bool waits_behind_others = origin_progress_at_ > now - origin_patience &&
+                                   origin.lost_frames.count() == origin.lost_at_progress;
+  return !waits_behind_others && (continues || repair_trials_.take(now));
 }
 
 Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& origin,
@@ -330,6 +349,9 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
       .serial = frame.serial,
       .time_ms = frame.time_ms,
       .window = static_cast<std::uint8_t>(std::max(shared_window / senders, window_min))};
+  if (frame.from_peer) {
+    ack.window = seems_to_run(now, origin) ? trial_window : RepairRounds::frames_max;
+  }
   if (!frame.from_peer && !frame.relayed) ack.lost_frames = origin.lost_frames.count();
   if (frame.addressed) ack.token = ack_token(frame.token, context_.config.name);
   if (frame.addressed && origin.old && origin.old->index >= frame.floor) ack.old = origin.old;
@@ -369,6 +391,11 @@ void Inbox::on_deadline(TimePoint now) {
     Origin& origin = at->second;
     ReceivedSession& messages = origin.messages;
     const Duration silence = now - origin.heard_at;
+    // The answers to its offers would wait in the same queue as the origin's frames.
+    if (origin.offer_at <= now && messages.has_gaps() && seems_to_run(now, origin) &&
+        !offer_rounds_.take(now)) {
+      origin.offer_at = now + origin_patience;
+    }
     peers_.on_deadline(now, origin);
     // Its own gaps must be reported in time.
     const bool helps = origin.rounds.progress_at() > now - repair_patience && !messages.has_gaps();

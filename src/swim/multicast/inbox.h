@@ -81,6 +81,8 @@ class Inbox : private NodeView {
   void find_member(Origin& origin);
   [[nodiscard]] bool is_absent(const Origin& origin) const;
   void on_news(TimePoint now, Origin& origin, Duration offer_delay);
+  // `continues`: a peer's repair has just brought something new.
+  [[nodiscard]] bool needs_repair(TimePoint now, const Origin& origin, bool continues);
   void acknowledge(TimePoint now, const Arrival& arrival, const wire::DataFrame& frame,
                    const Origin& origin);
   void count_sender(TimePoint now, Origin& origin);
@@ -97,6 +99,9 @@ class Inbox : private NodeView {
   TimePoint review_at_ = never;
   TimePoint reviewed_at_{};
   TimePoint origin_progress_at_ = TimePoint::min();
+  // These limit the help of peers for all origins that seem to run.
+  TokenBucket offer_rounds_{6, std::chrono::seconds{1}};
+  TokenBucket repair_trials_{3, std::chrono::seconds{1}};
 
   // The origins that sent frames in the current and the previous second share the socket buffer.
   std::uint64_t period_ = 1;

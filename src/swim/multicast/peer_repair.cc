@@ -216,12 +216,13 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
   const std::size_t packet_bytes = context_.config.packet_bytes;
   auto* const round = origin.rounds.begin(now, member, ack, lacking.position(), packet_bytes);
   if (round == nullptr) return;
+  const std::size_t frames = std::clamp<std::size_t>(ack.window, 1, round->frames);
   wire::DataFrame header = peer_header(now, member, origin);
   for (std::size_t sent = 0; lacking.seek(); ++sent) {
     const Position before = lacking.position();
     // Without offsets, the next round could not continue inside a message.
     const bool may_stop = ack.has_offsets || before.offset == 0;
-    if (may_stop && (sent >= round->frames || !budget_.allows(now))) return;
+    if (may_stop && (sent >= frames || !budget_.allows(now))) return;
     const RepairRounds::Frame next = round->next_frame(now, packet_bytes);
     header.time_ms = next.number;
     const auto write = [&](wire::FrameWriter& frame) {
@@ -231,8 +232,7 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
       } else {
         context_.reporter.count(Counter::broadcasts_relayed, lacking.fill(now, frame));
       }
-      const bool ends_round =
-          !lacking.seek() || sent + RepairRounds::asking_frames >= round->frames;
+      const bool ends_round = !lacking.seek() || sent + RepairRounds::asking_frames >= frames;
       if (ends_round || next.is_probe) frame.request_ack();
       round->on_sent(now, datagram_bytes(context_, frame.finish()), ends_round);
     };

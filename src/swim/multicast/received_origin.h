@@ -35,6 +35,7 @@ struct ReceivedOrigin {
   MessageIndex frames_end = 0;
   ReorderWindow reordering{};
   LostFrames lost_frames{};
+  std::uint8_t lost_at_progress = 0;  // their count at origin_progress_at
   std::uint64_t counted_in = 0;  // the last period in which it counted as an active sender
   // The origin has reported that all members have the messages before this. It is unset for older
   // releases, which do not report that.

@@ -244,7 +244,10 @@ void Recipient::schedule_poll(TimePoint now, const SendWindow& window) {
 // --- Output
 
 bool Recipient::is_window_open() const {
-  return serial_ - answered_ < window_frames() && paused_until_ == never;
+  // Behind a long queue, empty requests alone can fill a small window for good.
+  const bool has_only_requests =
+      confirmed_ && timeouts_ == 0 && is_at_or_after(answered_, last_open_);
+  return (has_only_requests || serial_ - answered_ < window_frames()) && paused_until_ == never;
 }
 
 MessageIndex Recipient::send_from(const SendWindow& window) const {
@@ -290,6 +293,7 @@ std::size_t Recipient::write(TimePoint now, wire::FrameWriter& frame, wire::Data
   // After a timeout the request is empty, because the path may drop longer frames.
   const bool open = is_window_open() && !(poll_due_ && timeouts_ > 0);
   ++serial_;
+  if (open) last_open_ = serial_;
   const bool must_ask = std::exchange(header.wants_ack, false);
   if (fresh_.index < window.begin()) fresh_ = {window.begin()};
   describe(now, header, window);

@@ -176,6 +176,7 @@ class Recipient {
   // Serial numbers of frames. They wrap around.
   std::uint32_t serial_ = 0;        // the last one sent
   std::uint32_t answered_ = 0;      // the last one that an ack echoed
+  std::uint32_t last_open_ = 0;     // the last one that could carry messages
   std::uint32_t last_request_ = 0;  // the last one that requested an ack
 
   TimePoint first_requested_at_{};  // the oldest unanswered request
