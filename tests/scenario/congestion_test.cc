@@ -356,7 +356,7 @@ TEST_F(Congestion, PeersDoNotFloodASlowReceiverWhileItsSendersRun) {
   constexpr std::size_t senders_count = 8;
   const Path path{64, 3'400};
   for (std::uint64_t seed = 1; seed <= 6; ++seed) {
-    start({.members = senders_count + 1, .lacks_framing = [](std::size_t) { return true; }}, seed);
+    start_without_fallback(senders_count + 1, seed);
     world->loop().set_bottlenecks(world->address_of(0), {}, path.link());
     for (std::size_t i = 0; i < 1'125; ++i, world->run_for(40ms)) {
       ASSERT_TRUE(send(1 + i % senders_count, message_bytes));

@@ -29,8 +29,8 @@ class Delivery : public testing::Test {
   }
 
   // A member without UDP gets no packets.
-  void start_without_fallback(std::size_t members) {
-    start({.members = members, .lacks_framing = [](std::size_t) { return true; }});
+  void start_without_fallback(std::size_t members, std::uint64_t seed = 1) {
+    start({.members = members, .lacks_framing = [](std::size_t) { return true; }}, seed);
   }
 
   void start_with_packets_of(std::uint32_t bytes, std::size_t members, std::uint64_t seed = 1) {

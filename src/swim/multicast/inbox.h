@@ -19,7 +19,6 @@ namespace gossipod::swim {
 class MulticastReceiver {
  public:
   virtual ~MulticastReceiver() = default;
-  // `number` identifies a gossiped copy of the message.
   virtual void on_multicast(TimePoint now, const ReceivedOrigin& origin,
                             const StoredMessage& message) = 0;
   virtual void on_missed(TimePoint now, const ReceivedOrigin& origin, std::uint64_t count) = 0;

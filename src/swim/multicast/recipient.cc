@@ -79,12 +79,11 @@ void Recipient::on_gone(TimePoint since, bool left) {
 void Recipient::on_row(const Row& member) {
   const bool unsupported = member.compares == Row::Compares::no;
   // It may have been upgraded.
-  if (member.incarnation != incarnation_ || (probably_unsupported_ && !unsupported)) {
+  if (member.incarnation != incarnation_ || (is_probably_unsupported() && !unsupported)) {
     support = {};
   }
   incarnation_ = member.incarnation;
-  probably_unsupported_ = unsupported;
-  probably_supported_ = member.compares == Row::Compares::yes;
+  compares_ = member.compares;
 }
 
 bool Recipient::holds_window(TimePoint now) const {
@@ -212,7 +211,7 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
   timer_ = never;
   if (awaits_ack_) ++timeouts_;
   const bool long_silent = is_silent() && now - first_requested_at_ >= confirmation_timeout;
-  if (long_silent || (timeouts_ >= 2 && probably_unsupported_)) confirmed_ = false;
+  if (long_silent || (timeouts_ >= 2 && is_probably_unsupported())) confirmed_ = false;
   poll_due_ = true;
   return awaits_ack_;
 }
@@ -223,7 +222,7 @@ Duration Recipient::timeout(const SendWindow& window) const {
   const Duration first =
       round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min + pause;
   // It doubles with every second timeout, because loss is likelier than congestion.
-  const bool fast = probably_unsupported_ && !confirmed_;
+  const bool fast = is_probably_unsupported() && !confirmed_;
   const std::uint32_t doublings = std::min(fast ? 3 + timeouts_ : timeouts_ / 2, 16U);
   Duration most = live_ ? live_backoff_max : dead_backoff_max;
   if (window.empty()) most = notice_backoff_max;

@@ -108,8 +108,8 @@ class Recipient {
   // True if it is live and may be reachable only by gossip. A member with multicast may be silent
   // because of a queue, which gossiped copies of a backlog would fill further.
   [[nodiscard]] bool needs_gossip() const {
-    const bool may_help = !probably_supported_ || support.exempt_to > 0 || !lacks_many_;
-    return live_ && !confirmed_ && (probably_unsupported_ || (is_silent() && may_help));
+    const bool may_help = compares_ != Row::Compares::yes || support.exempt_to > 0 || !lacks_many_;
+    return live_ && !confirmed_ && (is_probably_unsupported() || (is_silent() && may_help));
   }
   // True if it answers pings, but not as a member with multicast does.
   [[nodiscard]] bool lacks_multicast() const { return support.is_missing && needs_gossip(); }
@@ -148,6 +148,7 @@ class Recipient {
 
  private:
   [[nodiscard]] Duration timeout(const SendWindow& window) const;
+  [[nodiscard]] bool is_probably_unsupported() const { return compares_ == Row::Compares::no; }
   [[nodiscard]] bool is_window_open() const;
   [[nodiscard]] MessageIndex send_from(const SendWindow& window) const;
   [[nodiscard]] MessageIndex send_limit(const SendWindow& window, MessageIndex released) const;
@@ -198,8 +199,7 @@ class Recipient {
   bool served_ = true;
   bool ends_with_silence_ = false;
   bool confirmed_ = false;
-  bool probably_unsupported_ = false;  // its last ping or ack had no digest
-  bool probably_supported_ = false;    // it had one
+  Row::Compares compares_ = Row::Compares::unknown;  // as in its row
   bool lacks_many_ = false;
   bool awaits_ack_ = false;
   bool poll_due_ = false;
