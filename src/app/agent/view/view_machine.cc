@@ -70,6 +70,7 @@ void ViewMachine::on_member(Time now, const Event& event) {
     return;
   }
   const bool had_hosts = !live_.empty();
+  const std::size_t hosts_before = event.kind == Event::Kind::join ? count_hosts({&live_}) : 0;
   const bool died = event.kind == Event::Kind::dead;
   forget(member.name);
   if (member.state == MemberState::left || (died && event.by == failure_reporter(member.name)))
@@ -92,7 +93,10 @@ void ViewMachine::on_member(Time now, const Event& event) {
   }
 
   (member.state == MemberState::dead ? dead_ : live_).emplace(member.name, std::move(peer));
-  if (peak_hosts_ < many_hosts) peak_hosts_ = std::max(peak_hosts_, count_hosts({&live_}));
+  const std::size_t hosts = count_hosts({&live_});
+  // An agent that joins after its tied members can show that two hosts are the same.
+  peak_hosts_ = hosts < hosts_before ? std::min(peak_hosts_, count_hosts({&live_, &dead_}))
+                                     : std::max(peak_hosts_, hosts);
   if (live_.empty()) {
     if (had_hosts) cut_off(now);
   } else if (died || event.kind == Event::Kind::suspect) {
@@ -228,12 +232,13 @@ void ViewMachine::forget(const std::string& name) {
   for (Peers* peers : {&local_, &live_, &dead_}) peers->erase(name);
 }
 
+// The name of an unknown agent stands for its host.
 const std::string& ViewMachine::host_of(const Peer& peer) const {
   for (const Peers* peers : {&live_, &dead_}) {
     if (const auto agent = peers->find(peer.agent); agent != peers->end())
       return agent->second.host;
   }
-  return peer.host;
+  return peer.agent.empty() ? peer.host : peer.agent;
 }
 
 // Stops at `many_hosts`, so the cost does not grow with the cluster.

@@ -212,6 +212,24 @@ TEST_F(AgentView, TiedMembersAreOnTheirAgentsHost) {
   EXPECT_EQ(answers(), "positive");
 }
 
+// A join lists the members in any order, and omits an agent that is dead.
+TEST_F(AgentView, TheOrderOfJoinsDoesNotChangeTheNumberOfHosts) {
+  ties = {{"c", "b"}, {"d", "b"}, {"e", "b"}};
+  for (Names names : {Names{"b", "c", "d", "e"}, {"c", "d", "e"}, {"b", "b2", "c", "f"}}) {
+    do {
+      SCOPED_TRACE(testing::PrintToString(names));
+      settings.start_join = {"10.0.0.2"};
+      start_with(names);
+      machine->on_progress(JoinProgress::start_join_done);
+      machine->on_progress(JoinProgress::seeds_settled);
+      update();
+      EXPECT_EQ(answers(), "all");
+      emit(Kind::dead, names);
+      EXPECT_EQ(answers(), "positive");
+    } while (std::ranges::next_permutation(names).found);
+  }
+}
+
 TEST_F(AgentView, AfterAPartitionItWaitsOneToFiveIntervals) {
   for (const auto& [last_return, end] :
        {std::pair{0ms, 1000ms}, {1600ms, 1600ms}, {9000ms, 5000ms}}) {
