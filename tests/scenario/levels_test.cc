@@ -51,6 +51,18 @@ TEST(LevelStories, Basic) {
   });
 }
 
+TEST(LevelStories, BasicDeliversADuplicatedBroadcastOnce) {
+  World world{1, {.members = 4, .configure = [](std::size_t, Config& config) {
+                    config.level = Level::basic;
+                  }}};
+  world.start_all_joined();
+  ASSERT_TRUE(world.until([&] { return world.settled(); }, 90s));
+  world.set_weather({.duplicate_per_thousand = 1000});
+  for (int i = 0; i < 2; ++i) ASSERT_TRUE(world.broadcast(0, "the same text"));
+  world.run_for(10s);
+  EXPECT_EQ(world.received().size(), 2 * (world.size() - 1));
+}
+
 TEST(LevelStories, Infection) {
   for_each_seed([](std::uint64_t seed) {
     live(seed, {.members = 12,

@@ -31,9 +31,7 @@ Result<void> Broadcasts::broadcast(TimePoint now, Bytes payload) {
     auto accepted = accept(now, {{.payload = payload}}, {});
     if (!accepted) return accepted;
   } else {
-    // At Level::basic every member gets it directly, without a marker.
-    const std::int64_t number =
-        context_.config.level == Level::basic ? 0 : draw_number(context_.rng, payload);
+    const std::int64_t number = draw_number(context_.rng, payload);
     if (!gossip(now, {number, payload, {now, {}, context_.config.name}})) {
       context_.reporter.count(Counter::broadcasts_refused);
       return Error{Errc::busy, {}, "the gossip queue is full; send less"};
