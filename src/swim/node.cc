@@ -249,7 +249,7 @@ struct Node::Parts {
   Exchanges exchanges{{view, reconnect, observed.history}};
   ReliableQueue reliable{{view, exchanges}};
   Probes probes{{context, table, comparison, transmitter, exchanges, observed}};
-  StreamFallback fallback{{view, transmitter, exchanges, probes}};
+  StreamFallback fallback{{view, transmitter, exchanges, probes, observed.history}};
   ForgottenMembers forgotten{context, table, claims, probes};
   Reaper reaper{context, table, dissemination, forgotten};
   JoinRetries join_retries{{view, transmitter}};

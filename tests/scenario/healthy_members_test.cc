@@ -70,6 +70,49 @@ TEST_F(HealthyMembers, SurviveRoundTripsOfThreeSecondsAndAreSoonNotEvenSuspected
   }
 }
 
+// The delay may be the queue of a slow link, which further probes would keep full.
+TEST_F(HealthyMembers, WithSlowRoundTripsGetNoTcpPingsAndFewPackets) {
+  constexpr std::size_t members = 9;
+  const auto streams_opened = [this] {
+    std::uint64_t sum = 0;
+    for (std::size_t i = 0; i < members; ++i) sum += world->counter(i, Counter::streams_opened);
+    return sum;
+  };
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = members}, seed);
+    world->loop().set_delay(World::endpoint_of(1), 1500ms);
+    world->run_for(1min);
+    const std::uint64_t streams = streams_opened();
+    const std::uint64_t packets = world->counter(1, Counter::packets_received);
+    world->run_for(1min);
+    EXPECT_LE(streams_opened() - streams, 3 * members) << seed;  // push-pulls
+    EXPECT_LE(world->counter(1, Counter::packets_received) - packets, 12 * 60U) << seed;
+  }
+}
+
+TEST_F(HealthyMembers, WithSlowRoundTripsAreProbedOverTcpOnceDatagramsFail) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 5}, seed);
+    world->loop().set_delay(World::endpoint_of(1), 800ms);
+    world->run_for(1min);
+    between_all(&VirtualLoop::cut_datagrams);
+    expect_no_death();
+    world->forget_heard();
+    expect_no_death();
+    EXPECT_EQ(world->count(Kind::suspect), 0U) << seed;
+  }
+}
+
+TEST_F(HealthyMembers, SlowRoundTripsDelayTheVerdictOnALostHostOnlyLittle) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 9}, seed);
+    world->loop().set_delay(World::endpoint_of(1), 750ms);
+    world->run_for(1min);
+    world->lose_host(1);
+    EXPECT_LE(time_until_gone(1), 5500ms + 2 * 1500ms) << seed;
+  }
+}
+
 // At first nothing arrives for longer than witness_timeout, as from a lost host.
 TEST_F(HealthyMembers, WithRoundTripsOfSixSecondsAreRemovedAtMostOnce) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {

@@ -164,9 +164,10 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration usual = ack_timeout * 6 / 5;  // memberlist sends its nack after ack_timeout
   // Replies get at least as long as in a probe of the protocol period.
   const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
+  const Duration patience = sudden ? Duration{0} : observed_.history.patience(one.who->name());
   const Duration timeout =
       std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual)) +
-      observed_.history.round_trip(one.who->name());
+      std::max(patience, observed_.history.round_trip(one.who->name()));
   if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = never;
@@ -178,6 +179,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
                  .buddy = true,
                  .repeat_after = sudden ? quick_repeat + delay : std::min(timeout / 4, ack_timeout),
                  .repeat_max = ack_timeout,
+                 .patience = patience,
                  .repeats_all = sudden};
   // While we are isolated only the protocol period keeps trying helpers and streams.
   if (one.trigger == Trigger::silence && observed_.isolation.isolated()) {

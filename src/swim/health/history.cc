@@ -50,17 +50,27 @@ void History::add_flap(TimePoint now, const IdentityRef& who, TimePoint running_
   record.flapped_at = now;
 }
 
-void History::set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip) {
+void History::set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip,
+                             bool is_direct) {
+  last_delays_ = {is_direct ? round_trip : Duration{0}, last_delays_.front()};
   if (round_trip == Duration{0} && !has(who->name())) return;
-  const Duration before = std::exchange(find_or_add(who, now - round_trip).round_trip, round_trip);
+  Record& record = find_or_add(who, now - round_trip);
+  record.is_direct = is_direct && round_trip > Duration{0};
+  const Duration before = std::exchange(record.round_trip, round_trip);
   // A process that was only paused answers the next ping promptly.
   if (before == Duration{0} && round_trip > before) ask_at(who->name(), now);
+}
+
+void History::on_overdue_ack(std::string_view name) {
+  last_delays_ = {};
+  if (Record* const record = find(name)) record->is_direct = false;
 }
 
 void History::on_death(std::string_view name) {
   Record* const record = find(name);
   if (record == nullptr) return;
   record->same_process.reset();
+  record->is_direct = false;
   record->ask_at = never;
 }
 
@@ -79,6 +89,12 @@ Duration History::damped(TimePoint now, std::string_view name, Duration usual) c
 Duration History::round_trip(std::string_view name) const {
   const Record* const record = find(name);
   return record != nullptr ? record->round_trip : Duration{0};
+}
+
+Duration History::patience(std::string_view name) const {
+  const Record* const record = find(name);
+  const bool is_known = record != nullptr && record->is_direct;
+  return (is_known ? record->round_trip : std::ranges::min(last_delays_)) * 5 / 4;
 }
 
 void History::ask_at(std::string_view name, TimePoint at) {

@@ -14,6 +14,7 @@
 #include <gossipod/swim/identity.h>
 #include <gossipod/time.h>
 
+#include <array>
 #include <cstdint>
 #include <optional>
 #include <string_view>
@@ -25,14 +26,19 @@ class History {
  public:
   // A process that started after `running_at` is a different process.
   void add_flap(TimePoint now, const IdentityRef& who, TimePoint running_at);
-  // `round_trip` is 0 if the member has answered promptly.
-  void set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip);
+  // `round_trip` is 0 if the member has answered promptly. `is_direct`: the ack was its own
+  // datagram.
+  void set_round_trip(TimePoint now, const IdentityRef& who, Duration round_trip, bool is_direct);
+  void on_overdue_ack(std::string_view name);  // ends the patience with this member
   void on_death(std::string_view name);
   void forget(std::string_view name);
 
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
   [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow
+  // How long to wait for a direct ack before pinging again or over TCP; 0 unless it is expected to
+  // be late. It probably waits in the queue of a slow link, which those pings would keep full.
+  [[nodiscard]] Duration patience(std::string_view name) const;
 
   // Pings to this member ask for its uptime.
   [[nodiscard]] bool has(std::string_view name) const { return find(name) != nullptr; }
@@ -56,6 +62,7 @@ class History {
     double flaps = 0;                    // at flapped_at
     TimePoint flapped_at{};
     Duration round_trip{};
+    bool is_direct = false;  // that round trip
     TimePoint ask_at = never;
     std::uint8_t queries_left = 0;
 
@@ -66,6 +73,8 @@ class History {
   Record& find_or_add(const IdentityRef& who, TimePoint running_at);
 
   std::vector<Record> records_;
+  // Two late direct acks in a row suggest that the queue is on this node's own link.
+  std::array<Duration, 2> last_delays_{};
   TimePoint quiet_until_ = TimePoint::min();  // earliest time of the next query
 };
 

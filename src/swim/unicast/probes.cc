@@ -18,15 +18,18 @@ bool is_valid(TimePoint now, const Probe& probe) {
 
 SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                              const ProbePlan& plan) {
-  const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
+  const auto after = [](TimePoint at, Duration span) {
+    return span > Duration{0} ? at + span : never;
+  };
+  const TimePoint due = now + plan.patience;
   probes_.push_back({.owner = &owner,
                      .plan = plan,
                      .target = target,
                      .sequence = transmitter_.next_sequence(),
                      .started = now,
-                     .helpers_at = plan.helpers_after ? now + *plan.helpers_after : never,
-                     .repeat_at = after(plan.repeat_after),
-                     .timeout_at = after(plan.timeout),
+                     .helpers_at = plan.helpers_after ? due + *plan.helpers_after : never,
+                     .repeat_at = after(due, plan.repeat_after),
+                     .timeout_at = after(now, plan.timeout),
                      .asks_uptime = observed_.history.has(target->name())});
   Probe& probe = probes_.back();
   if (plan.only_through) {
@@ -99,11 +102,12 @@ Duration Probes::slowest_ack() const {
 }
 
 // A repeated or relayed ping overestimates the round trip, which only lengthens timeouts.
-void Probes::measure(TimePoint now, const Probe& probe, Duration took) {
+void Probes::measure(TimePoint now, const Probe& probe, Duration took, bool is_from_target) {
   if (!probe.plan.measures || probe.cold) return;
   const bool is_slow = took > context_.config.indirect_ack_timeout;
   if (context_.config.adaptive_ack_timeout) {
-    observed_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0});
+    observed_.history.set_round_trip(now, probe.target, is_slow ? took : Duration{0},
+                                     is_from_target);
   }
   if (is_slow) return;
   Duration& usual = observed_.round_trip;
@@ -167,6 +171,7 @@ void Probes::choose_helpers(const Probe& probe) {
 void Probes::ask_helpers(TimePoint now, Probe& probe) {
   probe.helpers_at = never;
   probe.asked_helpers = true;
+  if (probe.plan.patience > Duration{0}) observed_.history.on_overdue_ack(probe.target->name());
   choose_helpers(probe);
   for (const MemberIndex member : chosen_) {
     const IdentityRef& who = table_[member].identity;
@@ -216,7 +221,7 @@ bool Probes::on_ack(TimePoint now, const Arrival& arrival, const wire::Ack& ack)
   const Endpoint sender = table_.sender_at(arrival.from);
   observed_.isolation.on_answer(now, sender, probe.started);
   const TimePoint arrived = std::max(arrival.at + arrival.held, probe.started);
-  measure(now, probe, arrived - probe.started);
+  measure(now, probe, arrived - probe.started, sender == probe.target->endpoint());
   probe.owner->on_ack(now, probe, arrived, ack.payload);
   if (!probe.asks_uptime) return true;
   // A relayed ack has no uptime either, but says nothing about the process.
@@ -263,7 +268,7 @@ void Probes::on_reply(TimePoint now, const Exchange& exchange, const wire::Strea
   observed_.isolation.on_answer(now, found->target->endpoint(), found->started);
   found->stream_acked = true;
   context_.path_doubts.push({found->target, Context::PathDoubt::Evidence::stream_ack});
-  measure(now, *found, now - found->stream_at);
+  measure(now, *found, now - found->stream_at, false);
   if (found->plan.awaits_datagram && found->timeout_at != never) {
     return found->owner->on_evidence(now, Probe{*found});
   }

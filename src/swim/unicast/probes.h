@@ -51,6 +51,7 @@ struct ProbePlan {
   // repeat_max (0: only once).
   Duration repeat_after{};
   Duration repeat_max{};
+  Duration patience{};           // postpones the helpers and the first repetition; see History
   bool repeats_all = false;      // the stream and unanswered indirect pings are repeated too
   std::uint64_t owner_data = 0;  // any value that the owner needs with the result
   std::uint64_t session = 0;     // wire::Ping::session; unless 0, it asks for Probe::support
@@ -156,7 +157,7 @@ class Probes final : private ProbesParts, private StreamOwner {
 
   [[nodiscard]] Probe* find_valid(TimePoint now, SequenceNumber sequence);
   [[nodiscard]] Probe take(Probe& probe);
-  void measure(TimePoint now, const Probe& probe, Duration took);
+  void measure(TimePoint now, const Probe& probe, Duration took, bool is_from_target);
   void ping(TimePoint now, const Probe& probe);
   void ping_by_stream(TimePoint now, Probe& probe);
   void repeat(TimePoint now, Probe& probe);

@@ -28,6 +28,7 @@ void StreamFallback::on_doubt(TimePoint now, const Context::PathDoubt& doubt) {
     if (std::erase(tested_, doubt.who->endpoint()) > 0) passed_at_ = now;
     return probes_.cancel(*this, doubt.who->name());
   }
+  if (history_.patience(doubt.who->name()) > Duration{0}) return;  // UDP is only slow
   if (doubt.evidence != Context::PathDoubt::Evidence::none) return ask(now, doubt.who);
   if (probes_.is_waiting_for(doubt.who->name())) return;
   const Duration timeout = context_.config.ack_timeout;

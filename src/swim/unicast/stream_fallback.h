@@ -17,6 +17,7 @@ struct StreamFallbackParts : NodeView {
   Transmitter& transmitter_;
   Exchanges& exchanges_;
   Probes& probes_;
+  const History& history_;
 };
 
 class StreamFallback final : private StreamFallbackParts, private StreamOwner, private ProbeOwner {

@@ -70,29 +70,29 @@ TEST_F(HistoryTest, WithoutAnUptimeThereIsNoPenalty) {
 }
 
 TEST_F(HistoryTest, AMemberIsSlowUntilItAnswersPromptly) {
-  history.set_round_trip(now, who("a"), 3s);
+  history.set_round_trip(now, who("a"), 3s, true);
   history.on_answer(now, "a", 1h);
   EXPECT_EQ(history.round_trip("a"), 3s);
-  history.set_round_trip(now, who("a"), 0s);
+  history.set_round_trip(now, who("a"), 0s, true);
   history.on_answer(now, "a", 1h);
   EXPECT_EQ(history.round_trip("a"), 0s);
   EXPECT_FALSE(history.has("a"));
 }
 
 TEST_F(HistoryTest, ALateAckDoesNotReplaceTheQuery) {
-  history.set_round_trip(now, who("a"), 3s);
+  history.set_round_trip(now, who("a"), 3s, true);
   history.on_answer(now, "a", 1h);
   EXPECT_TRUE(history.poll_query(now, 1s));
 }
 
 TEST_F(HistoryTest, ARestartedProcessIsNotSlow) {
-  history.set_round_trip(now, who("a"), 3s);
+  history.set_round_trip(now, who("a"), 3s, true);
   history.on_answer(now, "a", 50ms);
   EXPECT_EQ(history.round_trip("a"), 0s);
 }
 
 TEST_F(HistoryTest, AnUnansweredQueryIsSentEightTimes) {
-  history.set_round_trip(now, who("a"), 3s);
+  history.set_round_trip(now, who("a"), 3s, true);
   int questions = 0;
   while (history.next_deadline() != never) {
     questions += history.poll_query(history.next_deadline(), 1s) ? 1 : 0;
