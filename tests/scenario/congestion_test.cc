@@ -361,7 +361,7 @@ TEST_F(Congestion, PeersDoNotFloodASlowReceiverWhileItsSendersRun) {
     for (std::size_t i = 0; i < 1'125; ++i, world->run_for(40ms)) {
       ASSERT_TRUE(send(1 + i % senders_count, message_bytes));
     }
-    EXPECT_GE(use_by(0, path, 45s), 0.3) << seed;
+    EXPECT_GE(use_by(0, path, 45s), 0.35) << seed;
     EXPECT_TRUE(world->until(
         [&] { return world->received().size() >= senders.size() * senders_count; }, 90s))
         << seed;
@@ -470,6 +470,19 @@ TEST_F(Congestion, ARouteThatGrowsMuchLongerOrJittersIsNotMistakenForIt) {
       use += overload(offered, 1, 20s).use / seeds;
     }
     EXPECT_GE(use, use_min) << one_way.count() << " ms, " << loss_percent << " %";
+  }
+}
+
+TEST_F(Congestion, NoSenderStaysSlowOnALossyRouteThatHasGrownLonger) {
+  for (const auto& [one_way, loss_percent, use_min] :
+       {std::tuple{150ms, 5, 0.3}, {60ms, 10, 1.0}}) {
+    const Path offered{960, 0, 40, 1, loss_percent};
+    for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+      start_on(offered, seed);
+      overload(offered, 1, 15s);
+      world->set_weather({one_way, one_way + 20020us, 10U * static_cast<unsigned>(loss_percent)});
+      EXPECT_GE(overload(offered, 1, 20s).use, use_min) << one_way.count() << " ms, seed " << seed;
+    }
   }
 }
 

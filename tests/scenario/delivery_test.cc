@@ -727,25 +727,6 @@ TEST_F(Delivery, APeerThatDoesNotKnowTheAgeOfMessagesDoesNotMakeAMemberGiveUp) {
   EXPECT_EQ(reported_by(1), 5U);
 }
 
-// It leaves its own pause out of an age, and takes a newcomer's placeholder for an expired message.
-TEST_F(Delivery, AnOlderReleaseRepairsOnlyMessagesThatAreKnownToBeNew) {
-  start({.members = 3});
-  world->kill(0);
-  const auto piece = [](wire::MessageIndex index, std::string_view text) {
-    return wire::MessagePiece{.index = index, .size = 1, .bytes = as_bytes(text)};
-  };
-  const wire::DataFrame older{.sent = 4};
-  const wire::DataFrame current{.coverage = wire::Coverage::incomplete, .sent = 4};
-  senders.assign(4, 0);
-  offer_as_peer(older, {piece(0, "0")});
-  offer_as_peer(current, {piece(1, "1")});
-  offer_as_peer(older,
-                {piece(0, "0"), piece(2, "2"), {.index = 3, .content = wire::Content::expired}});
-  EXPECT_EQ(lacking(1), 2U);
-  offer_as_peer(current, {piece(0, "0"), piece(3, "3")});
-  EXPECT_EQ(lacking(1), 0U);
-}
-
 // The others have freed the messages and have declared the sender dead, but it still has them.
 TEST_F(Delivery, AnOutageOfTheSenderDoesNotMakeAMemberGiveUp) {
   start_without_fallback(5);

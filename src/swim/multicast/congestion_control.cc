@@ -22,6 +22,8 @@ constexpr Duration run_time = 500us;
 constexpr Duration calm_after = 10s;  // without congestion; the rate then doubles per round trip
 constexpr double reduction = 0.8;     // of the delivered rate
 constexpr double growth_step = 0.02;  // each step of growth is larger by this
+// A step takes a round trip. On a longer route, random loss would undo steps of that size.
+constexpr Duration step_round_trip = 25ms;
 constexpr double units_per_step = 4;
 constexpr double round_members_max = 12;
 constexpr Duration step_time_min = 10ms;  // shorter ones build no measurable queue
@@ -292,7 +294,11 @@ void CongestionControl::grow(TimePoint now, const PathFeedback& feedback) {
     if (rate_ > 0.95 * congested_rate_ && rate_ < 1.15 * congested_rate_) steps_ = 1;
     const bool is_far_off = rate_ < 0.6 * best_rate_ || rate_ > 1.5 * congested_rate_;
     const double least = is_far_off ? recovery_growth : 0;
-    const double growth = is_calm(now) ? 1 : std::clamp(growth_step * ++steps_, least, 1.0);
+    const bool has_random_loss = tolerated_loss_ > 0 && queue_.get() == Duration{0};
+    const double scale =
+        has_random_loss ? in_seconds(feedback.round_trip) / in_seconds(step_round_trip) : 1;
+    const double step = growth_step * std::max(scale, 1.0);
+    const double growth = is_calm(now) ? 1 : std::clamp(step * ++steps_, least, 1.0);
     rate_ = std::min(rate_ * (1 + growth), rate_max);
   }
   changed_at_ = now;

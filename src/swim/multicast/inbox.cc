@@ -33,26 +33,11 @@ wire::DataFrame peer_header_for(const wire::MessageId& id) {
           .floor = id.index};
 }
 
-// Such an origin does not address its frames, and such a peer does not number them.
-bool is_of_older_release(const wire::DataFrame& frame) {
-  return frame.from_peer ? frame.time_ms == 0 : !frame.addressed;
-}
-
 // An origin that is only cut off may still deliver the messages that have not expired. A peer that
-// never had one does not know their age, and an older release may give that of an earlier message.
+// never had one does not know their age.
 bool shows_expiry(const wire::DataFrame& offer) {
   return offer.coverage != wire::Coverage::unknown && offer.lost_age_ms != UINT32_MAX &&
          std::chrono::milliseconds{offer.lost_age_ms} >= multicast_retention;
-}
-
-// An older release leaves its own pause out of an age, and passes a newcomer's placeholder on as an
-// expired message. Returns false if either may have affected the piece.
-bool is_reliable(const wire::MessagePiece& piece, const wire::DataFrame& frame,
-                 const ReceivedOrigin& origin) {
-  const bool from_older_peer = frame.from_peer && frame.coverage == wire::Coverage::unknown;
-  if (!from_older_peer || !has_session_tag(GossipNumber::of(frame.session, 0))) return true;
-  return piece.index > origin.first_new && piece.content != wire::Content::expired &&
-         piece.lifetime_ms == 0;
 }
 
 bool seems_to_run(TimePoint now, const ReceivedOrigin& origin) {
@@ -228,8 +213,7 @@ void Inbox::on_peer_frame(TimePoint now, const Arrival& arrival, Origin& origin,
   if (pieces.progressed || pieces.new_gap) on_news(now, origin, context_.config.gossip_interval);
   if (pieces.progressed) {
     origin.helped_by = arrival.from;
-    // An older release would begin a round for each ack.
-    origin.acks_owed = is_of_older_release(frame) ? 1 : RepairRounds::asking_frames;
+    origin.acks_owed = RepairRounds::asking_frames;
   }
   // Without progress, the same request would get the same response again.
   const bool has_helped = origin.helped_by == arrival.from && origin.acks_owed > 0;
@@ -254,14 +238,13 @@ Inbox::Pieces Inbox::add_pieces(TimePoint now, const Arrival& arrival, Origin& o
   Pieces result{.end = frame.sent, .new_gap = origin.messages.expect(frame.sent)};
   wire::MessagePieces pieces{frame};
   for (wire::MessagePiece piece; pieces.next(piece);) {
-    if (!is_reliable(piece, frame, origin)) continue;
     if (piece.is_last()) result.end = std::max(result.end, piece.index + 1);
     const MessageIndex end = origin.messages.end();
     const Outcome outcome = add(now, actual_time(arrival, now), origin, piece, frame.from_peer);
     if (outcome == Outcome::complete || outcome == Outcome::incomplete) result.progressed = true;
     if (outcome != Outcome::complete && origin.messages.end() > end) result.new_gap = true;
   }
-  if (!frame.pieces.empty() && !is_of_older_release(frame)) {
+  if (!frame.pieces.empty()) {
     const auto number = frame.from_peer ? frame.time_ms : static_cast<std::uint16_t>(frame.serial);
     origin.reordering.on_frame(actual_time(arrival, now), number);
   }
@@ -277,10 +260,7 @@ Inbox::Outcome Inbox::add(TimePoint now, TimePoint arrived, Origin& origin,
   // An earlier process of this member may have received what is older than this one.
   const bool wanted = message->content != wire::Content::expired && now < message->deadline &&
                       message->accepted >= context_.started;
-  if (wanted) {
-    origin.first_new = std::min(origin.first_new, piece.index);
-    receiver_.on_multicast(now, origin, *message);
-  }
+  if (wanted) receiver_.on_multicast(now, origin, *message);
   if (message->accepted < context_.started && !from_peer) {
     origin.old = {piece.index, to_wire_milliseconds(context_.started - message->accepted)};
   }
@@ -343,7 +323,7 @@ void Inbox::acknowledge(TimePoint now, const Arrival& arrival, const wire::DataF
   wire::AckFrame ack{
       .relayed = frame.relayed,
       .addressed = frame.addressed,
-      .has_offsets = !is_of_older_release(frame),
+      .has_offsets = true,
       .session = frame.session,
       .token = frame.from_peer ? 0 : frame.token,
       .serial = frame.serial,

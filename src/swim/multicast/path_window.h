@@ -157,7 +157,9 @@ class PathWindow {
     if (route == SteadyDelay::Route::unchanged) return;
     base_.raise_to(ack.round_trip);
     queued_losses_ = 0;
-    if (route != SteadyDelay::Route::certain) return;
+    // Without other senders, a few frames do not keep such a long queue steady.
+    const bool is_too_long = !ack.is_shared && feedback.excess_delay > queue_max;
+    if (route != SteadyDelay::Route::certain && !is_too_long) return;
     frames_ = std::max(frames_, frames_initial);
     reduced_at_ = TimePoint::min();
     feedback.has_longer_route = true;

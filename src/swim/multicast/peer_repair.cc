@@ -220,9 +220,7 @@ void PeerRepair::repair(TimePoint now, const Endpoint& member, ReceivedOrigin& o
   wire::DataFrame header = peer_header(now, member, origin);
   for (std::size_t sent = 0; lacking.seek(); ++sent) {
     const Position before = lacking.position();
-    // Without offsets, the next round could not continue inside a message.
-    const bool may_stop = ack.has_offsets || before.offset == 0;
-    if (may_stop && (sent >= frames || !budget_.allows(now))) return;
+    if (sent >= frames || !budget_.allows(now)) return;
     const RepairRounds::Frame next = round->next_frame(now, packet_bytes);
     header.time_ms = next.number;
     const auto write = [&](wire::FrameWriter& frame) {

@@ -45,8 +45,6 @@ struct ReceivedOrigin {
   // are reported only once a frame shows that it is owed messages before `unreported_end`.
   std::uint64_t unreported = 0;
   MessageIndex unreported_end = 0;
-  // The lowest index that was delivered. Later messages cannot be older than this process.
-  MessageIndex first_new = UINT64_MAX;
   // The last message to arrive from the origin that is older than this process.
   std::optional<wire::OldMessage> old;
   bool absent = false;  // the origin has left or died since its last frame

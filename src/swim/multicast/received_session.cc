@@ -193,7 +193,7 @@ void ReceivedSession::describe(wire::AckFrame& ack, MessageIndex from, MessageIn
     };
     if (slot.complete) {
       on_arrived({index}, {index + 1}, slot.arrived);
-    } else if (ack.has_offsets) {
+    } else {
       on_bytes(0, slot.payload.size(), slot.arrived);
       for (const Fragment& one : std::views::reverse(slot.early)) {
         on_bytes(one.offset, one.bytes.size(), one.arrived);

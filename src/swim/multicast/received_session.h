@@ -48,7 +48,7 @@ class ReceivedSession {
   // Frees all stored messages. There must be no gaps.
   void discard();
 
-  // Fills in `next` and the missing ranges, as precisely as `has_offsets` allows. The ranges lie
+  // Fills in `next` and the missing ranges. The ranges lie
   // between the messages `from` and `sent`, and the latter may be only partly sent. A gap is left
   // out if the piece that ends it arrived after `recent`.
   void describe(wire::AckFrame& ack, MessageIndex from, MessageIndex sent, TimePoint recent) const;

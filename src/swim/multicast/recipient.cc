@@ -17,6 +17,7 @@ constexpr Duration poll_delay = 250ms;       // from the last request to a frame
 // Between ack requests during repairs, or before the one that ends a full window.
 constexpr std::uint32_t ack_frames_min = 6;
 constexpr Duration ack_timeout_min = 15ms;
+constexpr Duration shared_ack_timeout_min = 200ms;  // until the first frame is lost
 constexpr Duration round_trip_max = 1s;
 // The longest timeouts. They bound how late a member's return is noticed.
 constexpr Duration live_backoff_max = 500ms;
@@ -147,8 +148,10 @@ std::optional<PathFeedback> Recipient::on_ack(TimePoint now, AckContext context,
   // After a timeout, the short trials of other routes repeat the last serial.
   if (timeouts_ == 0 && ack.serial != answered_) frame_size_.on_arrival(ack.serial);
   if (!ack.relayed) unit_loss_.on_ack(now, ack.serial, ack.lost_frames);
-  if (repairs_.settle(ack, timeouts_ > 0) && !frames_arrive) count_failure(now, packet_bytes);
+  if (repairs_.settle(ack) && !frames_arrive) count_failure(now, packet_bytes);
   confirmed_ = true;
+  is_shared_ = context.is_shared;
+  has_lost_frames_ = has_lost_frames_ || ack.lost_frames != 0 || ack.relayed;
   support = {};
   timeouts_ = 0;
   answered_ = ack.serial;
@@ -219,8 +222,11 @@ bool Recipient::on_deadline(TimePoint now, const SendWindow& window) {
 Duration Recipient::timeout(const SendWindow& window) const {
   // The requests of several senders could by themselves overload the path.
   const Duration pause = path_.is_overloaded() ? path_.pause(round_trip_) : Duration{0};
+  // On a path without loss, a late ack is more likely to wait behind their frames.
+  const Duration margin =
+      is_shared_ && !has_lost_frames_ ? shared_ack_timeout_min : ack_timeout_min;
   const Duration first =
-      round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + ack_timeout_min + pause;
+      round_trip_ < Duration{0} ? initial_timeout_ : 2 * round_trip_ + margin + pause;
   // It doubles with every second timeout, because loss is likelier than congestion.
   const bool fast = is_probably_unsupported() && !confirmed_;
   const std::uint32_t doublings = std::min(fast ? 3 + timeouts_ : timeouts_ / 2, 16U);

@@ -200,6 +200,8 @@ class Recipient {
   bool ends_with_silence_ = false;
   bool confirmed_ = false;
   Row::Compares compares_ = Row::Compares::unknown;  // as in its row
+  bool is_shared_ = false;                           // as in AckContext
+  bool has_lost_frames_ = false;
   bool lacks_many_ = false;
   bool awaits_ack_ = false;
   bool poll_due_ = false;

@@ -18,10 +18,8 @@ class RepairPlan {
   [[nodiscard]] bool is_active() const { return !due_.empty() || !in_flight_.empty(); }
 
   // Forgets the frames up to the one that the ack answers. Returns true if one of them should have
-  // filled the start of the first gap. For an older release, that gap is retransmitted only after
-  // all others, so any timeout during a repair counts as such a failure.
-  bool settle(const wire::AckFrame& ack, bool follows_timeout) {
-    const bool has_stalled = !ack.has_offsets && follows_timeout && is_active();
+  // filled the start of the first gap.
+  bool settle(const wire::AckFrame& ack) {
     const auto is_answered = [&](const Sent& sent) {
       return is_at_or_after(ack.serial, sent.serial);
     };
@@ -30,14 +28,12 @@ class RepairPlan {
       return is_answered(sent) && sent.span.begin <= first && first < sent.span.end;
     });
     std::erase_if(in_flight_, is_answered);
-    return has_failed || has_stalled;
+    return has_failed;
   }
 
   // Call after settle(). Nothing from `unsent` on is planned. `is_last`: the ack answers the last
   // frame that was sent.
   void plan(const wire::AckFrame& ack, Position unsent, bool is_last) {
-    // Such an ack also lists the fragments that have arrived, so a long message would never end.
-    if (!ack.has_offsets && is_active()) return;
     const wire::Gap last = due_.empty() ? wire::Gap{} : due_.front();
     due_.clear();
     for (const wire::Gap& gap : ack.missing()) add({gap.begin, std::min(gap.end, unsent)});
@@ -45,7 +41,7 @@ class RepairPlan {
         ack.missing().empty() ? Position{ack.next} : ack.missing().back().end;
     if (ack.missing().size() == wire::AckFrame::ranges_max) {
       add({std::max(last.begin, listed_to), last.end});  // the ack says nothing about that
-    } else if (is_last && ack.has_offsets) {
+    } else if (is_last) {
       // The member cannot know how much of a partly sent message it should have.
       add({std::max(Position{unsent.index}, listed_to), unsent});
     }

@@ -22,8 +22,8 @@ class ReceivedSessionTest : public testing::Test {
                                    .bytes = as_bytes("abcdef").subspan(offset, count)};
     return session.add({}, piece, from_peer).outcome;
   }
-  [[nodiscard]] std::vector<wire::Gap> gaps(MessageIndex sent, bool has_offsets = true) const {
-    wire::AckFrame ack{.has_offsets = has_offsets};
+  [[nodiscard]] std::vector<wire::Gap> gaps(MessageIndex sent) const {
+    wire::AckFrame ack;
     session.describe(ack, 0, sent, never);
     return {ack.missing().begin(), ack.missing().end()};
   }
@@ -47,12 +47,11 @@ TEST_F(ReceivedSessionTest, CompletesEachMessageOnceInAnyOrder) {
   EXPECT_EQ(session.next(), 100U);
 }
 
-TEST_F(ReceivedSessionTest, ListsItsGapsAsPreciselyAsTheOriginUnderstands) {
+TEST_F(ReceivedSessionTest, ListsItsGapsWithByteOffsets) {
   add(0);
   add(1, 0, 2);
   add(3);
   EXPECT_EQ(gaps(5), (std::vector<wire::Gap>{{{1, 2}, {3}}, {{4}, {5}}}));
-  EXPECT_EQ(gaps(5, false), (std::vector<wire::Gap>{{{1}, {3}}, {{4}, {5}}}));
 }
 
 TEST_F(ReceivedSessionTest, CountsOnlyIncompleteMessagesAsMissed) {

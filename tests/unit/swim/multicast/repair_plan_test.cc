@@ -17,7 +17,7 @@ class RepairPlanTest : public testing::Test {
   bool report(std::uint32_t serial, MessageIndex begin, MessageIndex end) {
     wire::AckFrame ack{.has_offsets = true, .serial = serial, .next = begin, .range_count = 1};
     ack.ranges[0] = {{begin}, {end}};
-    const bool failed = plan.settle(ack, false);
+    const bool failed = plan.settle(ack);
     plan.plan(ack, {8}, false);
     return failed;
   }
