@@ -71,7 +71,7 @@ TEST_F(HealthyMembers, SurviveRoundTripsOfThreeSecondsAndAreSoonNotEvenSuspected
 }
 
 // The delay may be the queue of a slow link, which further probes would keep full.
-TEST_F(HealthyMembers, WithSlowRoundTripsGetNoTcpPingsAndFewPackets) {
+TEST_F(HealthyMembers, WithSlowRoundTripsGetFewTcpPingsAndPackets) {
   constexpr std::size_t members = 9;
   const auto streams_opened = [this] {
     std::uint64_t sum = 0;
@@ -85,21 +85,44 @@ TEST_F(HealthyMembers, WithSlowRoundTripsGetNoTcpPingsAndFewPackets) {
     const std::uint64_t streams = streams_opened();
     const std::uint64_t packets = world->counter(1, Counter::packets_received);
     world->run_for(1min);
-    EXPECT_LE(streams_opened() - streams, 3 * members) << seed;  // push-pulls
-    EXPECT_LE(world->counter(1, Counter::packets_received) - packets, 12 * 60U) << seed;
+    EXPECT_LE(streams_opened() - streams, 90U) << seed;
+    EXPECT_LE(world->counter(1, Counter::packets_received) - packets, 1000U) << seed;
   }
 }
 
-TEST_F(HealthyMembers, WithSlowRoundTripsAreProbedOverTcpOnceDatagramsFail) {
+TEST_F(HealthyMembers, WithSlowRoundTripsSurviveTheLossOfUdpAndGetBroadcasts) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-    start({.members = 5}, seed);
-    world->loop().set_delay(World::endpoint_of(1), 800ms);
-    world->run_for(1min);
-    between_all(&VirtualLoop::cut_datagrams);
-    expect_no_death();
-    world->forget_heard();
-    expect_no_death();
-    EXPECT_EQ(world->count(Kind::suspect), 0U) << seed;
+    for (const Duration one_way : {600ms, 1000ms, 1500ms}) {
+      for (const std::size_t members : {3U, 8U}) {
+        SCOPED_TRACE(testing::Message() << one_way << ", " << members << " members, seed " << seed);
+        start({.members = members}, seed);
+        world->loop().set_delay(World::endpoint_of(1), one_way);
+        world->run_for(1min);
+        world->forget_heard();
+        between_all(&VirtualLoop::cut_datagrams);
+        for (const std::size_t sender : {0U, 1U}) ASSERT_TRUE(world->broadcast(sender, "text"));
+        const auto has_arrived = [&] { return world->received().size() == 2 * (members - 1); };
+        EXPECT_TRUE(world->until(has_arrived, 24 * one_way));
+        expect_no_death();
+      }
+    }
+  }
+}
+
+TEST_F(HealthyMembers, WithSlowRoundTripsAreRarelySuspectedUnderLoss) {
+  for (const Duration one_way : {750ms, 1500ms}) {
+    std::size_t suspicions = 0;
+    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+      start({.members = 5}, seed);
+      world->loop().set_delay(World::endpoint_of(1), one_way);
+      world->run_for(1min);
+      world->forget_heard();
+      world->set_weather({.loss_per_thousand = 200});
+      world->run_for(1min);
+      suspicions += world->count(Kind::suspect);
+      EXPECT_EQ(world->count(Kind::dead), 0U);
+    }
+    EXPECT_LE(suspicions, 20U) << one_way;
   }
 }
 

@@ -115,8 +115,14 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   Case* const one = open(now, *member, Trigger::probe_failed);
   if (one == nullptr) return;
   if (one->state == State::opened) one->began = std::min(one->began, probe.started);
-  one->silent_since = std::min(one->silent_since, probe.started + probe.shifted);
-  one->suspect_at = std::min(one->suspect_at, probe.timeout_at);
+  // A late member's probe counts as if it had started when its ack is overdue.
+  const Duration patience =
+      config.private_checks ? observed_.history.patience(probe.target->name()) : Duration{0};
+  const TimePoint silent_since = probe.started + probe.shifted + patience;
+  const bool waits = patience > Duration{0} && one->state <= State::standby;
+  if (waits && one->state == State::opened) one->silent_since = silent_since;
+  one->silent_since = std::min(one->silent_since, silent_since);
+  one->suspect_at = std::min<TimePoint>(one->suspect_at, probe.timeout_at + patience);
   if (one->cluster_size == 0) one->cluster_size = table_.size();
   one->witnessed = one->witnessed || nacked;
   // An existing suspicion must not expire later than it would in plain SWIM.
@@ -126,6 +132,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
                        .local = !nacked && config.self_doubt,
                        .witnessed = nacked});
   }
+  if (waits) return wait(*one, State::standby, std::min(std::max(silent_since, now), one->next_at));
   if (config.private_checks) return escalate(now, *one, Trigger::probe_failed);
   if (one->state == State::opened) on_silence(now, *one, *member, true);
 }
@@ -164,23 +171,25 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   const Duration usual = ack_timeout * 6 / 5;  // memberlist sends its nack after ack_timeout
   // Replies get at least as long as in a probe of the protocol period.
   const Duration rest = one.silent_since + context_.config.indirect_ack_timeout - now;
-  const Duration patience = sudden ? Duration{0} : observed_.history.patience(one.who->name());
+  const Duration slowness = observed_.history.round_trip(one.who->name());
   const Duration timeout =
-      std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual)) +
-      std::max(patience, observed_.history.round_trip(one.who->name()));
+      std::max(rest, delay + (sudden ? std::max(usual, quick_timeout_min) : usual)) + slowness;
   if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = never;
   ProbePlan plan{.timeout = timeout,
-                 .valid_for = timeout + 2 * ack_timeout,
+                 .valid_for = timeout + 2 * ack_timeout + slowness,  // TCP takes two round trips
                  .helpers_after = Duration{0},
                  .helpers = ProbePlan::Helpers::witnesses,
                  .stream = true,
                  .buddy = true,
                  .repeat_after = sudden ? quick_repeat + delay : std::min(timeout / 4, ack_timeout),
                  .repeat_max = ack_timeout,
-                 .patience = patience,
                  .repeats_all = sudden};
+  // Each witness would open a connection through the queue that delays the member's acks.
+  if (!sudden && observed_.history.patience(one.who->name()) > Duration{0}) {
+    plan.helpers = ProbePlan::Helpers::nacking;
+  }
   // While we are isolated only the protocol period keeps trying helpers and streams.
   if (one.trigger == Trigger::silence && observed_.isolation.isolated()) {
     plan.helpers_after.reset();
@@ -205,6 +214,7 @@ void Detector::advance(TimePoint now, Case& one) {
   }
   switch (one.state) {
     case State::standby:
+      observed_.history.on_overdue_ack(one.who->name());
       return escalate(now, one, one.trigger);
     case State::refused:
       return start_probe(now, one, State::checking);

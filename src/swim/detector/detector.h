@@ -1,7 +1,8 @@
 // Detector: the state machine of each member that may have failed. docs/failure_detection.md has
 // the diagram and the guarantees.
 //
-// Every failed probe leads to an ack or to a suspicion whose ordinary timeout starts at that probe.
+// Every failed probe leads to an ack or to a suspicion whose ordinary timeout starts at that probe,
+// or for a late member (History::patience) when its ack is overdue.
 // The states here decide only whether the member is declared dead sooner, and whether the suspicion
 // is gossiped. Healthy members and ordinary suspects have no case.
 //
@@ -79,7 +80,7 @@ class Detector final : private DetectorParts, private ProbeOwner {
  private:
   enum class State : std::uint8_t {
     opened,       // the initial state, left within the same call
-    standby,      // other members are expected to check it first
+    standby,      // other members are expected to check it first, or its ack to be late
     checking,     // it is probed by all routes at once
     refused,      // its process has ended and its port is closed; it may be restarting
     accused,      // the refusals persisted; it has a short time to refute the suspicion

@@ -67,15 +67,14 @@ void Prober::start(TimePoint now) {
   const bool is_late =
       config.private_checks && observed_.history.patience(row.identity->name()) > Duration{0};
   // After an adaptive timeout the ping may only have been lost, so it is sent once more.
-  const ProbePlan plan{
-      .timeout = timeout,
-      .valid_for = std::max(timeout, probes_.slowest_ack()),
-      .helpers_after = ack_timeout,
-      .stream = !is_late,
-      .awaits_datagram = true,
-      .measures = true,
-      .buddy = true,
-      .repeat_after = config.adaptive_ack_timeout && !is_late ? ack_timeout : Duration{0}};
+  const ProbePlan plan{.timeout = timeout,
+                       .valid_for = std::max(timeout, probes_.slowest_ack()),
+                       .helpers_after = ack_timeout,
+                       .stream = !is_late,
+                       .awaits_datagram = true,
+                       .measures = true,
+                       .buddy = true,
+                       .repeat_after = config.adaptive_ack_timeout ? ack_timeout : Duration{0}};
   running_ = {probes_.start(now, *this, row.identity, plan), row.incarnation};
 }
 

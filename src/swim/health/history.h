@@ -36,8 +36,8 @@ class History {
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
   [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow
-  // How long to wait for a direct ack before pinging again or over TCP; 0 unless it is expected to
-  // be late. It probably waits in the queue of a slow link, which those pings would keep full.
+  // How long to wait for a direct ack before checking the member; 0 unless it is expected to
+  // be late. It probably waits in the queue of a slow link, which checks would keep full.
   [[nodiscard]] Duration patience(std::string_view name) const;
 
   // Pings to this member ask for its uptime.

@@ -18,18 +18,15 @@ bool is_valid(TimePoint now, const Probe& probe) {
 
 SequenceNumber Probes::start(TimePoint now, ProbeOwner& owner, const IdentityRef& target,
                              const ProbePlan& plan) {
-  const auto after = [](TimePoint at, Duration span) {
-    return span > Duration{0} ? at + span : never;
-  };
-  const TimePoint due = now + plan.patience;
+  const auto after = [now](Duration span) { return span > Duration{0} ? now + span : never; };
   probes_.push_back({.owner = &owner,
                      .plan = plan,
                      .target = target,
                      .sequence = transmitter_.next_sequence(),
                      .started = now,
-                     .helpers_at = plan.helpers_after ? due + *plan.helpers_after : never,
-                     .repeat_at = after(due, plan.repeat_after),
-                     .timeout_at = after(now, plan.timeout),
+                     .helpers_at = plan.helpers_after ? now + *plan.helpers_after : never,
+                     .repeat_at = after(plan.repeat_after),
+                     .timeout_at = after(plan.timeout),
                      .asks_uptime = observed_.history.has(target->name())});
   Probe& probe = probes_.back();
   if (plan.only_through) {
@@ -171,7 +168,6 @@ void Probes::choose_helpers(const Probe& probe) {
 void Probes::ask_helpers(TimePoint now, Probe& probe) {
   probe.helpers_at = never;
   probe.asked_helpers = true;
-  if (probe.plan.patience > Duration{0}) observed_.history.on_overdue_ack(probe.target->name());
   choose_helpers(probe);
   for (const MemberIndex member : chosen_) {
     const IdentityRef& who = table_[member].identity;

@@ -51,7 +51,6 @@ struct ProbePlan {
   // repeat_max (0: only once).
   Duration repeat_after{};
   Duration repeat_max{};
-  Duration patience{};           // postpones the helpers and the first repetition; see History
   bool repeats_all = false;      // the stream and unanswered indirect pings are repeated too
   std::uint64_t owner_data = 0;  // any value that the owner needs with the result
   std::uint64_t session = 0;     // wire::Ping::session; unless 0, it asks for Probe::support

@@ -42,14 +42,16 @@ void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
   });
   // TCP repeats a lost request to connect after 1 s, but then too rarely, and a proxy may have
   // accepted it while no process was running. So short attempts accompany a long one.
+  const auto open = std::ranges::count(questions_, true, &Question::is_open);
+  if (open >= open_questions_max || std::ranges::contains(tested_, who->endpoint())) return;
+  // The long one needs two round trips, and must not keep the other members' questions waiting.
   Duration timeout = std::max(question_patience, 4 * context_.config.ack_timeout);
+  if (open < open_questions_max / 4) timeout = std::max(timeout, context_.config.stream_timeout);
   for (const Question& earlier : questions_) {
     if (earlier.to != who->endpoint()) continue;
     if (!earlier.is_open || now < earlier.asked_at + question_patience) return;
-    timeout = question_gap;
+    timeout = question_patience;
   }
-  if (std::ranges::count(tested_, who->endpoint()) > 0) return;
-  if (std::ranges::count(questions_, true, &Question::is_open) >= open_questions_max) return;
   const StreamId stream = exchanges_.open(
       now + timeout,
       {.owner = this, .peer = who, .sequence = transmitter_.next_sequence(), .peer_down = true});
