@@ -62,6 +62,7 @@ void ScriptJournal::open(const Settings& settings, JournalEntries entries,
 void ScriptJournal::add(std::uint64_t number, JournalEntry entry) {
   if (state_ == State::unused || state_ == State::taken_over) return;
   append(encode_entry(number, entries_[number] = std::move(entry)));
+  if (state_ == State::taken_over) entries_.erase(number);  // the new agent does not have it
 }
 
 bool ScriptJournal::on_start(const ScriptJob& job) {

@@ -72,6 +72,21 @@ TEST(AgentJournal, IsCompactedWhileOneHandlerIsBehind) {
   EXPECT_EQ(stored->entries.at(1).event->payload, "waits");
 }
 
+TEST(AgentJournal, AnEventThatANewAgentHasNotTakenOverStillRuns) {
+  const serf::test::Folder folder;
+  Settings settings;
+  settings.snapshot_path = folder / "snap";
+  Log log;
+  ScriptJournal journal{log};
+  journal.open(settings, {});
+  journal.add(1, user_entry("stored", 1));
+  ScriptJournal successor{log};
+  successor.open(settings, ScriptJournal::read(settings)->entries);
+  journal.add(2, user_entry("too late", 2));
+  EXPECT_FALSE(journal.on_start({"sh record", nullptr, 1}));
+  EXPECT_TRUE(journal.on_start({"sh record", nullptr, 2}));
+}
+
 TEST(AgentJournal, ABatchOfServiceChangesStartsAsAWhole) {
   const serf::test::Folder folder;
   Settings settings;
