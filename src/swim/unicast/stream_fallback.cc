@@ -40,11 +40,11 @@ void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
   std::erase_if(questions_, [&](const Question& one) {
     return !one.is_open && one.asked_at + question_gap <= now;
   });
-  // TCP repeats a lost request to connect after 1 s, but then too rarely, and a proxy may have
-  // accepted it while no process was running. So short attempts accompany a long one.
   const auto open = std::ranges::count(questions_, true, &Question::is_open);
   if (open >= open_questions_max || std::ranges::contains(tested_, who->endpoint())) return;
-  // The long one needs two round trips, and must not keep the other members' questions waiting.
+  // TCP repeats a lost request to connect after 1 s, but then too rarely, and a proxy may have
+  // accepted it while no process was running. So short attempts accompany a long one. That needs
+  // two round trips, but must not keep the other members' questions waiting.
   Duration timeout = std::max(question_patience, 4 * context_.config.ack_timeout);
   if (open < open_questions_max / 4) timeout = std::max(timeout, context_.config.stream_timeout);
   for (const Question& earlier : questions_) {
