@@ -191,7 +191,7 @@ bool VirtualLinks::deliver(LinkRef link) {
     Packet& packet = packets_[index];
     port.inbox_head = packet.next;
     port.inbox_bytes -= packet.bytes.size();
-    network_.trace().add(network_.now(), packet.from, packet.to, packet.bytes);
+    network_.trace(packet.from, packet.to, packet.bytes);
     ++tally_.delivered;
     batch.push_back({{packet.from, packet.arrived}, packet.bytes, false});
     taken.push_back(index);

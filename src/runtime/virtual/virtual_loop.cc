@@ -230,7 +230,7 @@ void VirtualLoop::set_bottlenecks(const Endpoint& member, const VirtualBottlenec
   impl_->network->links().bottlenecks().set(member, outgoing, incoming);
 }
 
-std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace().hash(); }
+std::uint64_t VirtualLoop::trace_hash() const { return impl_->network->trace_hash(); }
 const VirtualTally& VirtualLoop::tally() const { return impl_->network->links().tally(); }
 VirtualKeptStreams VirtualLoop::kept_streams(const Endpoint& member) const {
   return impl_->network->streams().kept_streams(impl_->bound(member));

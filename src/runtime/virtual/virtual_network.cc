@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/hash.h"
 #include "runtime/virtual/virtual_link.h"
 #include "runtime/virtual/virtual_stream.h"
 
@@ -160,6 +161,14 @@ void VirtualNetwork::stall(const Endpoint& member, Duration span) {
   wake.index = link->slot;
   wake.generation = link->generation;
   schedule(wake);
+}
+
+void VirtualNetwork::trace(const Endpoint& from, const Endpoint& to, Bytes delivered) {
+  const auto add = [this](std::uint64_t word) { trace_ = split_mix(trace_ + word); };
+  add(static_cast<std::uint64_t>(now().time_since_epoch().count()));
+  add(EndpointHash{}(from));
+  add(EndpointHash{}(to));
+  add(std::hash<std::string_view>{}(as_text(delivered)));
 }
 
 }  // namespace gossipod::runtime

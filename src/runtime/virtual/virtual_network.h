@@ -22,7 +22,6 @@
 
 #include "runtime/deadline_heap.h"
 #include "runtime/virtual/network_conditions.h"
-#include "runtime/virtual/trace.h"
 
 namespace gossipod::runtime {
 
@@ -70,7 +69,8 @@ class VirtualNetwork {
 
   [[nodiscard]] TimePoint now() const { return now_; }
   [[nodiscard]] NetworkConditions& conditions() { return conditions_; }
-  [[nodiscard]] Trace& trace() { return trace_; }
+  void trace(const Endpoint& from, const Endpoint& to, Bytes delivered);
+  [[nodiscard]] std::uint64_t trace_hash() const { return trace_; }
   [[nodiscard]] VirtualLinks& links() { return *links_; }
   [[nodiscard]] VirtualStreams& streams() { return *streams_; }
 
@@ -92,7 +92,7 @@ class VirtualNetwork {
   TimePoint now_{};
   std::uint64_t next_order_ = 0;
   NetworkConditions conditions_;
-  Trace trace_;
+  std::uint64_t trace_ = 0;
 
   std::vector<VirtualEvent> events_;  // a binary heap
   std::deque<std::function<void()>> tasks_;

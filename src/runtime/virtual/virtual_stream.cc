@@ -354,7 +354,7 @@ bool VirtualStreams::tell_received(EndRef ref) {
       continue;
     }
     const Bytes bytes = Bytes{*segment.bytes}.subspan(segment.offset, segment.size);
-    network_.trace().add(network_.now(), find(other(ref))->endpoint, end->endpoint, bytes);
+    network_.trace(find(other(ref))->endpoint, end->endpoint, bytes);
     taken(ref, segment.size);
     sink.on_stream_bytes(network_.now(), stream, bytes);
   }
