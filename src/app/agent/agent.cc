@@ -8,6 +8,7 @@
 #include <utility>
 
 #include "app/agent/config/admission.h"
+#include "app/agent/config/default_paths.h"
 #include "app/agent/log/syslog.h"
 #include "app/agent/reload_settings.h"
 #include "app/net/on_io.h"
@@ -381,6 +382,7 @@ void Agent::stop_node() {
 // Waits for the running handlers and, unless they are suspended, for the queued ones.
 void Agent::drain() {
   if (phase_ >= Phase::draining) return;
+  const auto lock = lock_snapshot(settings_);
   stop_node();
   phase_ = Phase::draining;
   while (take_event()) continue;
@@ -399,6 +401,7 @@ void Agent::abandon_scripts() {
 
 void Agent::finish(int exit_code) {
   if (phase_ == Phase::finished) return;
+  const auto lock = phase_ < Phase::draining ? lock_snapshot(settings_) : runtime::Fd{};
   if (phase_ < Phase::draining) stop_node();
   phase_ = Phase::finished;
   exit_code_ = std::max(exit_code_, exit_code);

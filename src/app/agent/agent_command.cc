@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "app/agent/agent.h"
+#include "app/agent/config/default_paths.h"
 #include "app/agent/config/validation.h"
 #include "app/agent/log/fact_log.h"
 #include "app/net/start_retry.h"
@@ -76,7 +77,10 @@ Result<int> start_and_run(std::vector<std::string> words, Keyring credentials, C
   ServiceDiscovery discovery{io, log, *settings, parts};
   const auto drain_inbox = std::make_shared<DrainInbox>(parts.handler);
   parts.handler = drain_inbox;
-  auto node = start_with_retry([&] { return Serf::start(setup->config, options, nullptr, parts); });
+  auto node = start_with_retry([&] {
+    const auto lock = lock_snapshot(*settings);
+    return Serf::start(setup->config, options, nullptr, parts);
+  });
   if (!node) return start_error(*settings, node.error());
   // From here on only the node's keyring holds keys, so that removing one there erases it.
   command_line->forget_key();

@@ -1,7 +1,10 @@
 """Events that wait for their handlers when an agent stops."""
 
+import contextlib
+import fcntl
 import signal
 import unittest
+from pathlib import Path
 
 from script_cases import GATE, has_ended, send, with_scripts, written
 from script_order_cases import wait_for_lines
@@ -12,6 +15,12 @@ from support.waiting import wait_until
 SLOW = f"user=echo $SERF_USER_EVENT >> slow; {GATE}"
 QUICK = "user=echo $SERF_USER_EVENT >> quick"
 JOURNAL = "snap.handlers"
+
+
+def has_open(agent, file):
+    with contextlib.suppress(OSError):
+        return any(each.readlink() == (agent.folder / file).resolve()
+                   for each in Path(f"/proc/{agent.process.pid}/fd").iterdir())
 
 
 class ScriptRestart(unittest.TestCase):
@@ -119,6 +128,33 @@ class ScriptRestart(unittest.TestCase):
         send(a, "new")
         wait_until(lambda: "new" in a.read("slow"), a.output)
         self.assertEqual(a.read("slow").split(), [*"12345", "new"])
+
+    def test_a_new_agent_waits_for_the_last_records_of_the_old_one(self):
+        for locked in ("snap.lock", JOURNAL):
+            with self.subTest(locked):
+                a = self.backlog()
+                a.stop(signal.SIGKILL)
+                late = {file: (a.folder / file).read_bytes() for file in ("snap", JOURNAL)}
+                a.write(JOURNAL, "gossipod handlers 1\n")
+                a.write("gate", "")
+                with (a.folder / locked).open("a") as lock:  # as the old agent does
+                    fcntl.flock(lock, fcntl.LOCK_EX)
+                    a.start(ready=False)
+                    a.wait_for_line("Starting Serf agent")
+                    wait_until(lambda a=a, locked=locked: has_open(a, locked), a.output)
+                    for file, content in late.items():
+                        (a.folder / file).write_bytes(content)
+                wait_for_lines(a, "slow", 5)
+                self.assertEqual(a.read("slow").split(), [*"12345"])
+
+    def test_an_old_agent_keeps_its_ports_while_a_new_one_reads_the_snapshot(self):
+        a = self.backlog(leave_on_terminate=False)
+        with (a.folder / "snap.lock").open("a") as lock:
+            fcntl.flock(lock, fcntl.LOCK_EX)
+            a.signal(signal.SIGTERM)
+            wait_until(lambda: has_open(a, "snap.lock"), a.output)
+            self.assertNotIn("requesting serf shutdown", a.output())
+        self.assertEqual(a.wait(), 1)
 
     def test_a_start_that_fails_loses_nothing(self):
         a = self.backlog()

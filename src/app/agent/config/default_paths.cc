@@ -23,4 +23,9 @@ std::string optional_state_path(const Settings& settings, const std::string& kin
   return settings.has_snapshot() || can_create(path) ? path : "";
 }
 
+runtime::Fd lock_snapshot(const Settings& settings) {
+  if (!settings.has_snapshot()) return {};
+  return lock_file(settings.snapshot_path + ".lock", O_CREAT | O_NOFOLLOW);
+}
+
 }  // namespace gossipod::app::agent

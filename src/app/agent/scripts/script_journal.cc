@@ -99,6 +99,7 @@ bool ScriptJournal::advance(const ScriptJob& job, Progress progress) {
 void ScriptJournal::append(const std::string& records) {
   if (state_ == State::failing && std::chrono::steady_clock::now() >= retry_at_) return rewrite();
   if (state_ != State::storing) return;
+  const auto lock = lock_file(path_);  // a new agent holds it until it has replaced the file
   struct stat named {};
   struct stat opened {};
   if (!file_ || stat(path_.c_str(), &named) != 0) return rewrite();

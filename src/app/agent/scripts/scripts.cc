@@ -5,6 +5,7 @@
 #include <format>
 #include <utility>
 
+#include "app/agent/config/default_paths.h"
 #include "app/agent/scripts/script_run.h"
 
 namespace gossipod::app::agent {
@@ -43,6 +44,7 @@ Scripts::Scripts(asio::io_context& io, Log& log, Hooks hooks)
     : io_{io}, log_{log}, hooks_{std::move(hooks)} {}
 
 Result<void> Scripts::open(const Settings& settings) {
+  const auto lock = lock_file(optional_state_path(settings, "handlers"));
   auto stored = ScriptJournal::read(settings);
   if (!stored) return stored.error();
   if (auto opened = instances_.open(settings); !opened) return opened;
