@@ -177,19 +177,17 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   if (one.probe) probes_.stop(*one.probe);
   one.state = state;
   one.next_at = never;
+  // Each witness would open a connection through the queue that delays a late member's acks.
+  const bool is_late = !sudden && observed_.history.patience(one.who->name()) > Duration{0};
   ProbePlan plan{.timeout = timeout,
                  .valid_for = timeout + 2 * ack_timeout + slowness,  // TCP takes two round trips
                  .helpers_after = Duration{0},
-                 .helpers = ProbePlan::Helpers::witnesses,
+                 .helpers = is_late ? ProbePlan::Helpers::nacking : ProbePlan::Helpers::witnesses,
                  .stream = true,
                  .buddy = true,
                  .repeat_after = sudden ? quick_repeat + delay : std::min(timeout / 4, ack_timeout),
                  .repeat_max = ack_timeout,
                  .repeats_all = sudden};
-  // Each witness would open a connection through the queue that delays the member's acks.
-  if (!sudden && observed_.history.patience(one.who->name()) > Duration{0}) {
-    plan.helpers = ProbePlan::Helpers::nacking;
-  }
   // While we are isolated only the protocol period keeps trying helpers and streams.
   if (one.trigger == Trigger::silence && observed_.isolation.isolated()) {
     plan.helpers_after.reset();
