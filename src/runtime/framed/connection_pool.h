@@ -24,13 +24,48 @@
 #include "base/endpoint_text.h"
 #include "base/reporter.h"
 #include "base/rng.h"
-#include "runtime/framed/dial_pacer.h"
 #include "runtime/framed/packet_connection.h"
 #include "runtime/transport_context.h"
 #include "wire/little_endian.h"
 #include "wire/packet_frame.h"
 
 namespace gossipod::runtime {
+
+// DialPacer: limits the new connections of a node that is short of CPU time.
+//
+// Such a node finds all its connections slow. If it replaced them, the handshakes would keep it and
+// its peers overloaded, and most would time out. A node whose timers run on time is not limited, so
+// unresponsive peers cannot use up the attempts that others need.
+class DialPacer {
+ public:
+  // An iteration has begun this long after its deadline.
+  void on_lateness(TimePoint now, Duration lateness) {
+    if (lateness >= overloaded_from) overloaded_until_ = now + memory;
+  }
+
+  [[nodiscard]] bool may_dial(TimePoint now, const PacketConnections& connections) {
+    if (now >= overloaded_until_) return true;
+    std::erase_if(dials_, [&](StreamId stream) {
+      const auto found = connections.find(stream.value());
+      return found == connections.end() || found->second.state == PacketConnection::State::ready ||
+             now - found->second.began >= patience;
+    });
+    return dials_.size() < dials_max;
+  }
+
+  void on_dial(TimePoint now, StreamId stream) {
+    if (now < overloaded_until_) dials_.push_back(stream);
+  }
+
+ private:
+  static constexpr std::size_t dials_max = 2;
+  static constexpr Duration overloaded_from = std::chrono::milliseconds{250};
+  static constexpr Duration memory = std::chrono::seconds{1};
+  static constexpr Duration patience = std::chrono::seconds{5};
+
+  TimePoint overloaded_until_ = TimePoint::min();
+  std::vector<StreamId> dials_;  // that were begun while overloaded, and may be unanswered
+};
 
 // How much a connection is needed. A full pool evicts the lowest first.
 enum class Need : std::uint8_t { none, idle, busy, regular, loses_packets, now };
