@@ -340,6 +340,7 @@ void Agent::begin_stopping() {
   discovery_.on_leaving();
   unit_.on_stopping();
   services_.stop();
+  scripts_.allow_takeover();
   joiner_.stop_retrying();
   mdns_.stop();
 }

@@ -130,7 +130,7 @@ class ScriptRestart(unittest.TestCase):
         self.assertEqual(a.read("slow").split(), [*"12345", "new"])
 
     def test_a_new_agent_waits_for_the_last_records_of_the_old_one(self):
-        for locked in ("snap.lock", JOURNAL):
+        for locked in ("snap.restart", JOURNAL):
             with self.subTest(locked):
                 a = self.backlog()
                 a.stop(signal.SIGKILL)
@@ -149,12 +149,22 @@ class ScriptRestart(unittest.TestCase):
 
     def test_an_old_agent_keeps_its_ports_while_a_new_one_reads_the_snapshot(self):
         a = self.backlog(leave_on_terminate=False)
-        with (a.folder / "snap.lock").open("a") as lock:
+        with (a.folder / "snap.restart").open("a") as lock:
             fcntl.flock(lock, fcntl.LOCK_EX)
             a.signal(signal.SIGTERM)
-            wait_until(lambda: has_open(a, "snap.lock"), a.output)
+            wait_until(lambda: has_open(a, "snap.restart"), a.output)
             self.assertNotIn("requesting serf shutdown", a.output())
         self.assertEqual(a.wait(), 1)
+
+    def test_a_second_agent_leaves_the_events_of_a_running_one_alone(self):
+        a = self.backlog()
+        with Agent("b", config={"snapshot_path": str(a.folder / "snap")}) as b:
+            b.wait_for_line("Serf agent starting")
+        a.write("gate", "")
+        send(a, "new")
+        wait_until(lambda: "new" in a.read("slow"), a.output)
+        self.assertEqual(a.read("slow").split(), [*"12345", "new"])
+        self.assertNotIn("taken over", a.output())
 
     def test_a_start_that_fails_loses_nothing(self):
         a = self.backlog()

@@ -25,7 +25,7 @@ std::string optional_state_path(const Settings& settings, const std::string& kin
 
 runtime::Fd lock_snapshot(const Settings& settings) {
   if (!settings.has_snapshot()) return {};
-  return lock_file(settings.snapshot_path + ".lock", O_CREAT | O_NOFOLLOW);
+  return lock_file(settings.snapshot_path + ".restart", O_CREAT | O_NOFOLLOW);
 }
 
 }  // namespace gossipod::app::agent

@@ -21,6 +21,7 @@ class KnownInstances {
   void on_reported(const ServiceChange& change);
   [[nodiscard]] std::vector<ServiceChange> removals() const;
   void flush() { journal_.flush(); }
+  void allow_takeover() { journal_.set_owned(false); }
 
  private:
   ScriptJournal journal_;

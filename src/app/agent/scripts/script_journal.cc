@@ -26,6 +26,14 @@ constexpr std::chrono::seconds journal_retry_interval{5};
 
 std::string journal_errno() { return std::generic_category().message(errno); }
 
+// A running agent has a write lock on its journal. It is independent of lock_file().
+bool is_in_use(const std::string& path) {
+  const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_NONBLOCK | O_CLOEXEC)};
+  struct flock lock{};
+  lock.l_type = F_RDLCK;
+  return fcntl(file.get(), F_OFD_GETLK, &lock) == 0 && lock.l_type != F_UNLCK;
+}
+
 }  // namespace
 
 Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::string& kind) {
@@ -45,6 +53,7 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::
   if (!bytes) return refusal(bytes.error().detail);
   auto journal = decode_journal(*bytes);
   if (!journal) return refusal(journal.error().detail);
+  if (is_in_use(path)) return DecodedJournal{};
   journal->is_private = fstat(file.get(), &status) == 0 && status.st_uid == geteuid() &&
                         (status.st_mode & (S_IWGRP | S_IWOTH)) == 0;
   return journal;
@@ -117,7 +126,19 @@ void ScriptJournal::append(const std::string& records) {
   if (!written) fail(journal_errno());
 }
 
+void ScriptJournal::set_owned(bool is_owned) {
+  is_owned_ = is_owned;
+  struct flock lock{};
+  lock.l_type = is_owned ? F_WRLCK : F_UNLCK;
+  fcntl(file_.get(), F_OFD_SETLK, &lock);
+}
+
 void ScriptJournal::rewrite() {
+  file_ = {};
+  if (is_in_use(path_)) {
+    state_ = State::unused;
+    return log_.warn(std::format("agent: Another agent uses '{}', so this one does not", path_));
+  }
   const std::string bytes = encode_journal(entries_);
   create_folder_of(path_);
   chmod(path_.c_str(), journal_mode);  // an existing file would keep its mode
@@ -125,6 +146,7 @@ void ScriptJournal::rewrite() {
   if (!written) return fail(written.error().detail);
   file_ = runtime::Fd{::open(path_.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC)};
   if (!file_) return fail(journal_errno());
+  set_owned(is_owned_);
   bytes_ = rewritten_bytes_ = bytes.size();
   if (std::exchange(state_, State::storing) == State::failing)
     log_.info(std::format("agent: Storing events in '{}' again", path_));

@@ -43,6 +43,7 @@ class ScriptJournal {
   void cancel(const ScriptJob& job);
   // Makes everything durable, with a last attempt if the file could not be written.
   void flush();
+  void set_owned(bool is_owned);  // false lets a new agent take the file over
 
  private:
   enum class State : std::uint8_t { unused, storing, failing, taken_over };
@@ -57,6 +58,7 @@ class ScriptJournal {
   std::string path_;
   State state_ = State::unused;
   runtime::Fd file_;
+  bool is_owned_ = true;
   JournalEntries entries_;
   std::size_t bytes_ = 0;
   std::size_t rewritten_bytes_ = 0;

@@ -179,6 +179,11 @@ void Scripts::reap() {
   advance();
 }
 
+void Scripts::allow_takeover() {
+  journal_.set_owned(false);
+  instances_.allow_takeover();
+}
+
 void Scripts::abandon() {
   suspend();
   // After a start that failed, the next one reports the same members again.

@@ -56,6 +56,7 @@ class Scripts {
   void suspend() { suspended_ = true; }
   // Kills running scripts, and logs what becomes of their events and of the queued ones.
   void abandon();
+  void allow_takeover();  // of the stored events, by a new agent
 
  private:
   struct Active {

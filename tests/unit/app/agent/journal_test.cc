@@ -59,6 +59,7 @@ TEST(AgentJournal, IsCompactedWhileOneHandlerIsBehind) {
   Log log;
   ScriptJournal journal{log};
   journal.open(settings, {});
+  journal.set_owned(false);  // so that read() returns its entries
   journal.add(1, user_entry("waits", 1));
   for (std::uint64_t number = 2; number < 12; ++number) {
     journal.add(number, user_entry(std::string(300'000, 'x'), number));
@@ -79,6 +80,7 @@ TEST(AgentJournal, AnEventThatANewAgentHasNotTakenOverStillRuns) {
   Log log;
   ScriptJournal journal{log};
   journal.open(settings, {});
+  journal.set_owned(false);  // so that read() returns its entries
   journal.add(1, user_entry("stored", 1));
   ScriptJournal successor{log};
   successor.open(settings, ScriptJournal::read(settings)->entries);
@@ -94,6 +96,7 @@ TEST(AgentJournal, ABatchOfServiceChangesStartsAsAWhole) {
   Log log;
   ScriptJournal journal{log};
   journal.open(settings, {});
+  journal.set_owned(false);  // so that read() returns its entries
   ScriptQueue queue;
   const ServiceChange change{.address = *Endpoint::from_ip("::1", 80), .name = "web"};
   for (const std::uint64_t number : {1U, 2U, 3U}) {
