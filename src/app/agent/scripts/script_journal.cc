@@ -65,7 +65,7 @@ void ScriptJournal::open(const Settings& settings, JournalEntries entries,
   if (path_.empty()) return;
   state_ = State::storing;
   entries_ = std::move(entries);
-  if (access(path_.c_str(), F_OK) == 0) rewrite();
+  if (!settings.event_handlers.empty() || access(path_.c_str(), F_OK) == 0) rewrite();
 }
 
 void ScriptJournal::add(std::uint64_t number, JournalEntry entry) {

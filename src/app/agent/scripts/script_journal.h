@@ -27,7 +27,7 @@ class ScriptJournal {
 
   explicit ScriptJournal(Log& log) : log_{log} {}
 
-  // Replaces the content of the file. A missing one is created for the first entry.
+  // Replaces the file and claims it. Without handlers, a missing one waits for the first entry.
   void open(const Settings& settings, JournalEntries entries, const std::string& kind = "handlers");
   // False if there is no place for the file, and while it cannot be written.
   [[nodiscard]] bool is_storing() const { return state_ == State::storing; }

@@ -52,14 +52,32 @@ TEST(AgentJournal, TruncationLosesOnlyTheLastRecord) {
   }
 }
 
-TEST(AgentJournal, IsCompactedWhileOneHandlerIsBehind) {
+struct OpenJournal : testing::Test {
+  OpenJournal() {
+    settings.snapshot_path = folder / "snap";
+    settings.event_handlers = {"user=sh record"};
+    journal.open(settings, {});
+    journal.set_owned(false);  // so that read() returns its entries
+  }
+
   const serf::test::Folder folder;
   Settings settings;
-  settings.snapshot_path = folder / "snap";
   Log log;
   ScriptJournal journal{log};
-  journal.open(settings, {});
-  journal.set_owned(false);  // so that read() returns its entries
+};
+
+TEST_F(OpenJournal, BelongsToTheFirstAgentBeforeItHasAnEntry) {
+  journal.set_owned(true);
+  ScriptJournal second{log};
+  second.open(settings, {});
+  second.add(1, user_entry("second", 1));
+  journal.add(1, user_entry("first", 1));
+  EXPECT_FALSE(second.is_storing());
+  journal.set_owned(false);
+  EXPECT_EQ(ScriptJournal::read(settings)->entries.at(1).event->payload, "first");
+}
+
+TEST_F(OpenJournal, IsCompactedWhileOneHandlerIsBehind) {
   journal.add(1, user_entry("waits", 1));
   for (std::uint64_t number = 2; number < 12; ++number) {
     journal.add(number, user_entry(std::string(300'000, 'x'), number));
@@ -73,14 +91,7 @@ TEST(AgentJournal, IsCompactedWhileOneHandlerIsBehind) {
   EXPECT_EQ(stored->entries.at(1).event->payload, "waits");
 }
 
-TEST(AgentJournal, AnEventThatANewAgentHasNotTakenOverStillRuns) {
-  const serf::test::Folder folder;
-  Settings settings;
-  settings.snapshot_path = folder / "snap";
-  Log log;
-  ScriptJournal journal{log};
-  journal.open(settings, {});
-  journal.set_owned(false);  // so that read() returns its entries
+TEST_F(OpenJournal, AnEventThatANewAgentHasNotTakenOverStillRuns) {
   journal.add(1, user_entry("stored", 1));
   ScriptJournal successor{log};
   successor.open(settings, ScriptJournal::read(settings)->entries);
@@ -89,14 +100,7 @@ TEST(AgentJournal, AnEventThatANewAgentHasNotTakenOverStillRuns) {
   EXPECT_TRUE(journal.on_start({"sh record", nullptr, 2}));
 }
 
-TEST(AgentJournal, ABatchOfServiceChangesStartsAsAWhole) {
-  const serf::test::Folder folder;
-  Settings settings;
-  settings.snapshot_path = folder / "snap";
-  Log log;
-  ScriptJournal journal{log};
-  journal.open(settings, {});
-  journal.set_owned(false);  // so that read() returns its entries
+TEST_F(OpenJournal, ABatchOfServiceChangesStartsAsAWhole) {
   ScriptQueue queue;
   const ServiceChange change{.address = *Endpoint::from_ip("::1", 80), .name = "web"};
   for (const std::uint64_t number : {1U, 2U, 3U}) {
