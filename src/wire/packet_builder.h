@@ -32,10 +32,6 @@ class PacketBuilder {
     encode(writer, message);
     return writer.ok() && commit(writer.size());
   }
-  // A message that is encoded already.
-  bool add_encoded(Bytes message) {
-    return !message.empty() && Writer{next()}.raw(message).ok() && commit(message.size());
-  }
 
   // The packet's length; 0 if nothing was added. The builder is spent.
   [[nodiscard]] std::size_t finish();

@@ -9,6 +9,7 @@
 
 #include "golden/fields.h"
 #include "golden/vectors.h"
+#include "support/encoded_message.h"
 #include "wire/lzw.h"
 #include "wire/packet_builder.h"
 
@@ -67,7 +68,7 @@ Octets innermost(const Json& layers) {
   Octets out(limits::datagram_bytes_max);
   PacketBuilder builder{out};
   for (const auto& part : layer["parts"]) {
-    EXPECT_TRUE(builder.add_encoded(unhex(part.get<std::string>())));
+    EXPECT_TRUE(add_encoded(builder, unhex(part.get<std::string>())));
   }
   out.resize(builder.finish());
   return out;

@@ -7,6 +7,7 @@
 #include "base/reporter.h"
 #include "golden/fields.h"
 #include "golden/vectors.h"
+#include "support/encoded_message.h"
 #include "wire/lzw.h"
 #include "wire/packet_builder.h"
 #include "wire/walk.h"
@@ -104,11 +105,11 @@ TEST(Compounds, AreBuilt) {
     PacketBuilder builder{out};
     if (parts.size() > limits::compound_parts_max) {
       std::size_t taken = 0;
-      while (taken < parts.size() && builder.add_encoded(parts[taken])) ++taken;
+      while (taken < parts.size() && add_encoded(builder, parts[taken])) ++taken;
       EXPECT_EQ(taken, limits::compound_parts_max);
       continue;
     }
-    for (const auto& part : parts) ASSERT_TRUE(builder.add_encoded(part));
+    for (const auto& part : parts) ASSERT_TRUE(add_encoded(builder, part));
     EXPECT_EQ(builder.room(), 0u);
     EXPECT_EQ(builder.finish(), expected.size());
     EXPECT_EQ(to_hex(out), to_hex(expected));
