@@ -156,7 +156,7 @@ void World::start(std::size_t index) {
                             .wall_clock = now().time_since_epoch() + ahead,
                             .stream_ends = [&link](StreamId id) { return link.ends(id); }};
   if (runtime::FramedLink* const framed = node->framed) {
-    context.use_connection = [framed](const Endpoint& to) { framed->use_connection(to); };
+    context.use_connection = std::bind_front(&runtime::FramedLink::use_connection, framed);
   }
   const session::SessionContext around{.entropy = &loop_.entropy(),
                                        .scratch = &shared_->scratch,

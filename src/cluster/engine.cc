@@ -95,9 +95,9 @@ void Engine::update_transport(TimePoint now, Stats& gauges) {
   if (transport_) transport_->update(now, gauges);
 }
 
-std::function<void(const Endpoint&)> Engine::use_connection() {
+std::function<void(const Endpoint&, Duration)> Engine::use_connection() {
   if (!transport_) return {};
-  return [transport = &*transport_](const Endpoint& member) { transport->use_connection(member); };
+  return std::bind_front(&runtime::FramedLink::use_connection, &transport_->framed());
 }
 
 bool Engine::is_own(const Endpoint& endpoint) const {

@@ -79,7 +79,7 @@ class Engine {
   // Call once per iteration.
   void update_transport(TimePoint now, Stats& gauges);
   // For swim::NodeContext; from bind() on.
-  [[nodiscard]] std::function<void(const Endpoint&)> use_connection();
+  [[nodiscard]] std::function<void(const Endpoint&, Duration)> use_connection();
   // Hands this iteration's packets to the kernel.
   void flush() { link_->send({}); }
 

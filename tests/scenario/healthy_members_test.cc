@@ -93,7 +93,7 @@ TEST_F(HealthyMembers, WithSlowRoundTripsGetFewTcpPingsAndPackets) {
 TEST_F(HealthyMembers, WithSlowRoundTripsSurviveTheLossOfUdpAndGetBroadcasts) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
     for (const Duration one_way : {600ms, 1000ms, 1500ms}) {
-      for (const std::size_t members : {3U, 8U}) {
+      for (const std::size_t members : {2U, 3U, 8U}) {
         SCOPED_TRACE(testing::Message() << one_way << ", " << members << " members, seed " << seed);
         start({.members = members}, seed);
         world->loop().set_delay(World::endpoint_of(1), one_way);
@@ -109,10 +109,29 @@ TEST_F(HealthyMembers, WithSlowRoundTripsSurviveTheLossOfUdpAndGetBroadcasts) {
   }
 }
 
+// A TCP ping or a new connection then takes longer than stream_timeout.
+TEST_F(HealthyMembers, WithRoundTripsOfSixSecondsSurviveTheLossOfUdpAndKeepTheirConnections) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (const std::size_t members : {2U, 3U, 8U}) {
+      SCOPED_TRACE(testing::Message() << members << " members, seed " << seed);
+      start({.members = members}, seed);
+      world->loop().set_delay(World::endpoint_of(1), 3s);
+      world->run_for(2min);
+      world->forget_heard();
+      between_all(&VirtualLoop::cut_datagrams);
+      world->run_for(2min);
+      for (const std::size_t sender : {0U, 1U}) ASSERT_TRUE(world->broadcast(sender, "text"));
+      EXPECT_TRUE(world->until([&] { return world->received().size() == 2 * (members - 1); }, 30s));
+      expect_no_death();
+    }
+  }
+}
+
+// Suspicions come in bursts, so their rate needs many runs.
 TEST_F(HealthyMembers, WithSlowRoundTripsAreRarelySuspectedUnderLoss) {
   for (const Duration one_way : {750ms, 1500ms}) {
     std::size_t suspicions = 0;
-    for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (std::uint64_t seed = 1; seed <= 10 * seeds; ++seed) {
       start({.members = 5}, seed);
       world->loop().set_delay(World::endpoint_of(1), one_way);
       world->run_for(1min);
@@ -122,7 +141,7 @@ TEST_F(HealthyMembers, WithSlowRoundTripsAreRarelySuspectedUnderLoss) {
       suspicions += world->count(Kind::suspect);
       EXPECT_EQ(world->count(Kind::dead), 0U);
     }
-    EXPECT_LE(suspicions, 20U) << one_way;
+    EXPECT_LE(suspicions, 200U) << one_way;
   }
 }
 

@@ -46,8 +46,8 @@ struct NodeContext {
   std::uint8_t layer_message_types = 0;
   bool packs_messages = false;  // only for the library's own use: see Event::packed
   // Only for the library's own use: asks the link to send that member's packets over a new
-  // connection. Empty if the link has no packet connections.
-  std::function<void(const Endpoint&)> use_connection{};
+  // connection, and passes the round trip of a slow one. Empty without packet connections.
+  std::function<void(const Endpoint&, Duration)> use_connection{};
   // Only for the library's own use: returns an error if a member at that address could not reach
   // this node, which then does not join it. Empty if any address may be joined.
   std::function<std::optional<Error>(const Endpoint&)> check_peer{};

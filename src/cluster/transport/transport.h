@@ -40,7 +40,7 @@ class Transport final : private runtime::TransportHost {
   void close();
 
   // --- While it has a link
-  void use_connection(const Endpoint& member) { framed_->use_connection(member); }
+  [[nodiscard]] runtime::FramedLink& framed() { return *framed_; }
   [[nodiscard]] bool has_connections() const { return framed_->connections() > 0; }
   // Call once per iteration. Applies changed TLS files, and sets the gauges.
   void update(TimePoint now, Stats& gauges);

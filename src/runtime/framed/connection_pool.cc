@@ -95,11 +95,13 @@ bool ConnectionPool::send(TimePoint now, const TxDatagram& packet) {
   return true;
 }
 
-void ConnectionPool::use_connection(TimePoint now, const Endpoint& member) {
+void ConnectionPool::use_connection(TimePoint now, const Endpoint& member, Duration slowness) {
   Route& route = route_to(now, member);
-  const PacketConnection* const active = route.active;
+  route.slowness = slowness;
+  PacketConnection* const active = route.active;
+  if (active != nullptr) active->slowness = slowness;
   on_heard(now, member);
-  if (active == nullptr || active->is_unanswered()) dial(now, member, route);
+  if (active == nullptr || active->unanswered_since() <= now - slowness) dial(now, member, route);
 }
 
 // A proxy may have accepted the earlier attempts while no process was running behind it.
@@ -202,7 +204,7 @@ void ConnectionPool::dial(TimePoint now, const Endpoint& member, Route& route) {
   connection.route = member;
   connection.is_tls = settings_.transport == PacketTransport::tls;
   if (prefers_udp()) connection.token = random_number(*context_.entropy) | 1U;
-  expire_at(connection, now + settings_.connect_timeout);
+  expire_at(connection, now + settings_.connect_timeout + 2 * route.slowness);
   route.dials.push_back(&connection);
   pacer_.on_dial(now, stream);
   link_.open(stream, {member, {}});
@@ -267,7 +269,7 @@ void ConnectionPool::on_proof(TimePoint now, PacketConnection& connection) {
   // If both have dialed, both keep the connection of the lower address.
   const PacketConnection* const own = route_to(now, member).active;
   const bool is_crossed = own != nullptr && !own->id.incoming() && !own->is_overdue(now) &&
-                          now - own->began < simultaneous_dials;
+                          now - own->began < simultaneous_dials + 3 * own->slowness;
   if (is_crossed && advertised_ <= member) return;
   connection.route = member;
   activate(now, connection);
@@ -285,6 +287,7 @@ void ConnectionPool::activate(TimePoint now, PacketConnection& connection) {
   trim(now, route);
   route.waiting_bytes = 0;
   route.heard_at = TimePoint::min();
+  connection.slowness = route.slowness;
   const std::list<Waiting> waiting = std::exchange(route.waiting, {});
   PacketConnection* const previous = std::exchange(route.active, &connection);
   for (PacketConnection* const other : std::exchange(route.dials, {})) {

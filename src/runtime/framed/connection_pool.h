@@ -111,7 +111,7 @@ class ConnectionPool {
   // Returns false if the packet is to go as a datagram.
   [[nodiscard]] bool send(TimePoint now, const TxDatagram& packet);
   // Datagrams, or the present connection, do not seem to reach that member.
-  void use_connection(TimePoint now, const Endpoint& member);
+  void use_connection(TimePoint now, const Endpoint& member, Duration slowness);
   // A packet of that member has arrived on another way than the connection of its route.
   void on_heard(TimePoint now, const Endpoint& member);
   void flush();
@@ -152,6 +152,7 @@ class ConnectionPool {
     std::vector<PacketConnection*> dials;  // the oldest first
     std::list<Waiting> waiting;            // for one of those, or for dial_from
     std::size_t waiting_bytes = 0;
+    Duration slowness{};  // see PacketConnection
     TimePoint dial_from = TimePoint::min();
     TimePoint heard_at = TimePoint::min();  // while the dials were unanswered
     TimePoint redial_at = never;            // for that reason

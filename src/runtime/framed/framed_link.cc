@@ -27,7 +27,7 @@ ConnectionPool& FramedLink::pool() {
 // --- Packets
 
 void FramedLink::dial_wanted() {
-  for (const Endpoint& member : wanted_) pool().use_connection(now_, member);
+  for (const auto& [member, slowness] : wanted_) pool().use_connection(now_, member, slowness);
   wanted_.clear();
 }
 

@@ -30,7 +30,7 @@ class FramedLink final : public LinkDecorator {
   // Call if the inner link is this TlsLink.
   void set_tls(const TlsLink& tls) { tls_ = &tls; }
   // For swim::NodeContext::use_connection.
-  void use_connection(const Endpoint& member) { wanted_.push_back(member); }
+  void use_connection(const Endpoint& to, Duration slowness) { wanted_.emplace_back(to, slowness); }
   [[nodiscard]] std::size_t connections() const { return pool_ ? pool_->size() : 0; }
 
   // --- Link
@@ -85,7 +85,7 @@ class FramedLink final : public LinkDecorator {
   std::unique_ptr<ConnectionPool> pool_;                // null until it is needed
   std::map<std::uint32_t, Unidentified> unidentified_;  // by StreamId
   std::set<std::uint32_t> without_header_;              // outbound TLS streams
-  std::vector<Endpoint> wanted_;
+  std::vector<std::pair<Endpoint, Duration>> wanted_;
   std::vector<std::uint8_t> packet_;  // the protocol decrypts in place
   TimePoint now_{};                   // of the current or last iteration
   TimePoint due_ = never;             // the protocol's deadline after it

@@ -66,7 +66,8 @@ void PacketConnection::flush(Link& link) {
 }
 
 bool PacketConnection::is_overdue(TimePoint now) const {
-  return asked_at_ != never && now - asked_at_ >= echo_timeout + 2 * round_trip_;
+  return asked_at_ != never &&
+         now - asked_at_ >= echo_timeout + 2 * std::max(round_trip_, slowness);
 }
 
 // Alertmanager sends the address that it listens on, which may be a wildcard.

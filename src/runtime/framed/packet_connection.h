@@ -54,7 +54,7 @@ class PacketConnection {
   [[nodiscard]] Duration delay() const { return delay_; }           // of the last frame
 
   [[nodiscard]] bool has_answered() const { return !sender_text_.empty(); }
-  [[nodiscard]] bool is_unanswered() const { return unanswered_since_ != never; }
+  [[nodiscard]] TimePoint unanswered_since() const { return unanswered_since_; }  // or never
   [[nodiscard]] bool is_overdue(TimePoint now) const;
 
   const StreamId id;
@@ -63,6 +63,7 @@ class PacketConnection {
   wire::PacketFrameReader reader;
   TimePoint used_at;
   TimePoint expires_at = never;
+  Duration slowness{};  // the round trip of a slow member; an echo cannot tell it from a pause
   State state = State::connecting;
   bool is_tls = false;
   bool is_one_way = false;  // the peer is Alertmanager, which only reads what it has accepted

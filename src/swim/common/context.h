@@ -150,7 +150,7 @@ struct Context {
   const std::uint16_t bind_port;  // what a claim without a port means
   const bool keeps_streams;       // the link does
   const std::function<std::optional<StreamEnds>(StreamId)> stream_ends;   // may be empty
-  const std::function<void(const Endpoint&)> use_connection;              // may be empty
+  const std::function<void(const Endpoint&, Duration)> use_connection;    // may be empty
   const std::function<std::optional<Error>(const Endpoint&)> check_peer;  // may be empty
   bool answers_find_us;                       // what is sent back to where our datagrams come from
   std::optional<std::uint64_t> state_digest;  // set by Replicas, with Config::state

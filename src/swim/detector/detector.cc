@@ -116,8 +116,7 @@ void Detector::on_probe_failed(TimePoint now, const Probe& probe, Incarnation in
   if (one == nullptr) return;
   if (one->state == State::opened) one->began = std::min(one->began, probe.started);
   // A late member's probe counts as if it had started when its ack is overdue.
-  const Duration patience =
-      config.private_checks ? observed_.history.patience(probe.target->name()) : Duration{0};
+  const Duration patience = observed_.patience(*probe.target);
   const TimePoint silent_since = probe.started + probe.shifted + patience;
   const bool waits = patience > Duration{0} && one->state <= State::standby;
   if (waits && one->state == State::opened) one->silent_since = silent_since;
@@ -178,7 +177,7 @@ void Detector::start_probe(TimePoint now, Case& one, State state) {
   one.state = state;
   one.next_at = never;
   // Each witness would open a connection through the queue that delays a late member's acks.
-  const bool is_late = !sudden && observed_.history.patience(one.who->name()) > Duration{0};
+  const bool is_late = !sudden && observed_.patience(*one.who) > Duration{0};
   ProbePlan plan{.timeout = timeout,
                  .valid_for = timeout + 2 * ack_timeout + slowness,  // TCP takes two round trips
                  .helpers_after = Duration{0},

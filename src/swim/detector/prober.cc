@@ -64,8 +64,7 @@ void Prober::start(TimePoint now) {
   if (observed_.health.score() > 0) context_.reporter.count(Counter::probes_degraded);
   const Row& row = table_[*target];
   // If a late member's ack is overdue, the check that follows this probe uses TCP.
-  const bool is_late =
-      config.private_checks && observed_.history.patience(row.identity->name()) > Duration{0};
+  const bool is_late = observed_.patience(*row.identity) > Duration{0};
   // After an adaptive timeout the ping may only have been lost, so it is sent once more.
   const ProbePlan plan{.timeout = timeout,
                        .valid_for = std::max(timeout, probes_.slowest_ack()),

@@ -27,10 +27,15 @@ struct Observations {
     context.reporter.tell(now, Fact::Level::debug, Fact::Id::health_changed,
                           {{"score", std::uint64_t{health.score()}}});
   }
-  // The time by which the detector extends its timeouts for this member.
+  // The time by which the detector extends its timeouts for this member. If UDP fails, a final
+  // probe needs two round trips, and has a lead of four ack timeouts.
   [[nodiscard]] Duration round_trip_to(std::string_view name) const {
     if (!context.config.adaptive_ack_timeout) return Duration{0};
-    return std::max(round_trip, history.round_trip(name));
+    const Duration slow = history.round_trip(name);
+    return std::max({round_trip, slow, 2 * slow - 4 * context.config.ack_timeout});
+  }
+  [[nodiscard]] Duration patience(const Identity& who) const {
+    return context.config.private_checks ? history.patience(who.name()) : Duration{0};
   }
 
   Context& context;

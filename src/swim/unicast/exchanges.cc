@@ -27,6 +27,7 @@ std::optional<Duration> uptime_of(const wire::Ack& ack) {
 
 StreamId Exchanges::open(TimePoint deadline, Exchange exchange) {
   exchange.stream = StreamId{next_stream_++ % StreamId::link_bit};
+  if (exchange.peer) deadline += 2 * history_.round_trip(exchange.peer->name());
   exchange.peer_down = exchange.peer_down || is_down(exchange.to);
   StreamOrder order{.kind = StreamOrder::Kind::open,
                     .stream = exchange.stream,

@@ -55,6 +55,7 @@ class Exchanges : private ExchangesParts {
  public:
   explicit Exchanges(const ExchangesParts& parts) : ExchangesParts{parts} {}
 
+  // A slow member gets two of its round trips beyond the deadline.
   StreamId open(TimePoint deadline, Exchange exchange);
   // The result stays valid until that exchange ends.
   [[nodiscard]] Exchange* find(StreamId stream);

@@ -23,7 +23,7 @@ constexpr std::uint64_t is_test = 1;  // ProbePlan::owner_data
 void StreamFallback::on_doubt(TimePoint now, const Context::PathDoubt& doubt) {
   if (!context_.use_connection) return;
   // Without UDP, it shows that a new connection is faster than the one that carries the packets.
-  if (!context_.falls_back()) return context_.use_connection(doubt.who->endpoint());
+  if (!context_.falls_back()) return use_connection(*doubt.who);
   if (doubt.evidence == Context::PathDoubt::Evidence::answered) {
     if (std::erase(tested_, doubt.who->endpoint()) > 0) passed_at_ = now;
     return probes_.cancel(*this, doubt.who->name());
@@ -107,7 +107,7 @@ void StreamFallback::on_timeout(TimePoint now, const Probe& probe) {
 
 // The member uses the connection too, once a valid packet has arrived on it.
 void StreamFallback::connect(TimePoint now, const IdentityRef& who) {
-  context_.use_connection(who->endpoint());
+  use_connection(*who);
   probes_.start(now, *this, who, {.valid_for = context_.config.stream_timeout});
 }
 

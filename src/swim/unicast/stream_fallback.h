@@ -45,6 +45,9 @@ class StreamFallback final : private StreamFallbackParts, private StreamOwner, p
   void ask(TimePoint now, const IdentityRef& who);
   void test_udp(TimePoint now, const IdentityRef& who, Duration round_trip);
   void connect(TimePoint now, const IdentityRef& who);
+  void use_connection(const Identity& who) const {
+    context_.use_connection(who.endpoint(), history_.round_trip(who.name()));
+  }
 
   std::vector<Question> questions_;         // open or recent
   std::vector<Endpoint> tested_;            // by test_udp(), at this moment
