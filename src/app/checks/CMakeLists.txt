@@ -1,6 +1,5 @@
 gossipod_app_sources(checks
-  COLD check.cc check_loop.cc command_check.cc flap_damper.cc health_watch.cc http_check.cc
-       tcp_check.cc)
+  COLD check.cc check_loop.cc command_check.cc health_watch.cc http_check.cc tcp_check.cc)
 gossipod_app_sources(catalog http_response.cc)  # the unit that already compiles Beast
 if(GOSSIPOD_WITH_TLS)
   gossipod_app_sources(checks COLD https_check.cc)

@@ -11,7 +11,6 @@
 #include <cstdint>
 #include <cstring>
 
-#include "runtime/posix/remote_address.h"
 #include "runtime/sockets/routes.h"
 
 namespace gossipod::runtime {

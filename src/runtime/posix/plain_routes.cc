@@ -3,7 +3,6 @@
 
 #ifndef GOSSIPOD_HAS_NETLINK
 
-#include "runtime/posix/remote_address.h"
 #include "runtime/posix/set_flags.h"
 #include "runtime/sockets/routes.h"
 

@@ -22,6 +22,10 @@ namespace gossipod::runtime {
 [[nodiscard]] bool is_local_address(const Endpoint& address);
 
 enum class Family : std::uint8_t { v4, v6 };
+// An address that only the default route matches: it is reserved for documentation.
+[[nodiscard]] inline Endpoint remote_address(Family family) {
+  return *Endpoint::from_ip(family == Family::v4 ? "192.0.2.1" : "2001:db8::1", 1);
+}
 // Returns the source address of the default route, or nullopt if there is none or netlink fails.
 [[nodiscard]] std::optional<Endpoint> default_source(Family family);
 

@@ -35,6 +35,13 @@ namespace gossipod::swim {
   return std::min(arrival.at, now) + arrival.after_now;
 }
 
+// How many members are joining together with this node. Only MassJoin changes it.
+struct JoinPhase {
+  bool catching_up = false;  // thousands: see CatchUp
+  bool in_a_crowd = false;   // hundreds or more
+  bool mass_start = false;   // hundreds, and all of them catch up by push-pull: see Formation
+};
+
 struct Context {
   Context(const Config& configuration, const NodeContext& given)
       : config{for_level(without_keys(configuration))},

@@ -16,7 +16,6 @@
 #include <optional>
 #include <vector>
 
-#include "swim/common/join_phase.h"
 #include "swim/health/observations.h"
 #include "swim/members/node_view.h"
 

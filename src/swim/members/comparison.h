@@ -23,7 +23,6 @@
 #include "base/token_bucket.h"
 #include "swim/common/context.h"
 #include "swim/common/digest.h"
-#include "swim/common/join_phase.h"
 #include "swim/members/member_table.h"
 #include "swim/members/recent_changes.h"
 
