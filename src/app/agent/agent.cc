@@ -72,6 +72,7 @@ Agent::Agent(asio::io_context& io, Console& console, Log& log, FactLog& facts,
 // --- Startup
 
 Result<int> Agent::run() {
+  if (auto started = start_log(); !started) return started.error();
   if (auto opened = scripts_.open(settings_); !opened) return opened.error();
   const auto addresses =
       discovery_.start(node_, setup_.config, backend_,
@@ -82,7 +83,6 @@ Result<int> Agent::run() {
                         }},
                        scripts_.known_instances());
   if (!addresses) return addresses.error();
-  if (auto started = start_log(); !started) return started.error();
   telemetry_.start(settings_);
   if (!settings_.discover.empty()) {
     if (auto started = mdns_.start(settings_); !started) return started.error();

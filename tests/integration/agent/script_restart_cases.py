@@ -3,6 +3,7 @@
 import contextlib
 import fcntl
 import signal
+import socket
 import unittest
 from pathlib import Path
 
@@ -177,6 +178,18 @@ class ScriptRestart(unittest.TestCase):
         self.assertEqual(a.read("slow"), "1\n")
         self.check_restart(a)
 
+    def test_a_start_that_fails_shows_its_warnings(self):
+        taken = self.enterContext(socket.create_server(("127.0.0.1", 0))).getsockname()[1]
+        for flag in (f"-join={free_address()}", f"-http-addr=127.0.0.1:{taken}"):
+            a = self.backlog()
+            a.stop(signal.SIGKILL)
+            a.write("config.json", {"snapshot_path": "snap", "event_handlers": [QUICK]})
+            a.flags.append(flag)
+            a.start(ready=False)
+            self.assertEqual(a.wait(), 1)
+            self.assertIn("is no longer configured for 4 stored events", a.output())
+            self.assertIn("was interrupted during 'user:1'", a.output())
+
     def test_an_event_that_is_being_coalesced_is_stored(self):
         with with_scripts("user=cat >> seen", snapshot_path="snap", leave_on_terminate=False) as a:
             a.ask("event", "-coalesce=true", "deploy", "v1")
@@ -265,6 +278,7 @@ class ScriptRestart(unittest.TestCase):
     def test_if_nothing_can_be_stored_a_stop_runs_the_queue(self):
         with with_scripts(SLOW, snapshot_path="snap", script_stop_timeout="1h") as a:
             (a.folder / f"{JOURNAL}.gossipod-new").mkdir()
+            (a.folder / JOURNAL).unlink()
             send(a, *"123")
             a.wait_for_line("Cannot store events")
             a.signal(signal.SIGTERM)

@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdlib>
 #include <format>
+#include <utility>
 
 #include "app/text/secrets.h"
 #include "app/text/text.h"
@@ -38,6 +39,7 @@ void Console::warn(std::string_view text) {
 }
 
 void Console::error(std::string_view text) {
+  if (held_ && !held_warnings_.empty()) out_.write(std::exchange(held_warnings_, {}));
   out_.write((journal_ ? "<3>==> " : "==> ") + without_secrets(escaped(text)) + "\n");
 }
 
@@ -51,6 +53,7 @@ void Console::log(const Log::Line& line) {
                : "    " + line.text + "\n";
   if (!held_) return out_.write(text);
   *held_ += text;
+  if (line.level >= Log::Level::warn) held_warnings_ += text;
   if (held_->size() > OutputQueue::Options{}.buffer_bytes / 2) release_log();
 }
 

@@ -27,6 +27,7 @@ class Console {
  private:
   bool journal_;
   std::optional<std::string> held_{std::in_place};
+  std::string held_warnings_;  // also shown if the start fails
   OutputQueue out_;
 };
 

@@ -87,7 +87,7 @@ void ScriptJournal::cancel(const ScriptJob& job) {
 }
 
 void ScriptJournal::flush() {
-  if (state_ == State::failing) rewrite();
+  if (state_ == State::failing || state_ == State::waiting) rewrite();
   sync();
 }
 
@@ -106,6 +106,7 @@ bool ScriptJournal::advance(const ScriptJob& job, Progress progress) {
 
 // `entries_` already reflects the records.
 void ScriptJournal::append(const std::string& records) {
+  if (state_ == State::waiting) return rewrite();
   if (state_ == State::failing && std::chrono::steady_clock::now() >= retry_at_) return rewrite();
   if (state_ != State::storing) return;
   const auto lock = lock_file(path_);  // a new agent holds it until it has replaced the file
@@ -135,8 +136,11 @@ void ScriptJournal::set_owned(bool is_owned) {
 
 void ScriptJournal::rewrite() {
   file_ = {};
-  if (is_in_use(path_)) {
-    state_ = State::unused;
+  struct stat other{};
+  const bool has_others_events = state_ == State::waiting && stat(path_.c_str(), &other) == 0 &&
+                                 std::cmp_greater(other.st_size, encode_journal({}).size());
+  if (has_others_events || is_in_use(path_)) {
+    if (std::exchange(state_, State::waiting) == State::waiting) return;
     return log_.warn(std::format("agent: Another agent uses '{}', so this one does not", path_));
   }
   const std::string bytes = encode_journal(entries_);
@@ -148,7 +152,7 @@ void ScriptJournal::rewrite() {
   if (!file_) return fail(journal_errno());
   set_owned(is_owned_);
   bytes_ = rewritten_bytes_ = bytes.size();
-  if (std::exchange(state_, State::storing) == State::failing)
+  if (std::exchange(state_, State::storing) != State::storing)
     log_.info(std::format("agent: Storing events in '{}' again", path_));
 }
 

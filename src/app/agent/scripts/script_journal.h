@@ -46,7 +46,7 @@ class ScriptJournal {
   void set_owned(bool is_owned);  // false lets a new agent take the file over
 
  private:
-  enum class State : std::uint8_t { unused, storing, failing, taken_over };
+  enum class State : std::uint8_t { unused, waiting, storing, failing, taken_over };
 
   bool advance(const ScriptJob& job, Progress progress);
   void append(const std::string& records);

@@ -77,6 +77,20 @@ TEST_F(OpenJournal, BelongsToTheFirstAgentBeforeItHasAnEntry) {
   EXPECT_EQ(ScriptJournal::read(settings)->entries.at(1).event->payload, "first");
 }
 
+TEST_F(OpenJournal, PassesToTheSecondAgentOnceTheFirstHasLeftNoEvents) {
+  journal.set_owned(true);
+  ScriptJournal second{log};
+  second.open(settings, {});
+  journal.add(1, user_entry("first", 1));
+  journal.set_owned(false);
+  second.add(1, user_entry("second", 1));
+  EXPECT_EQ(ScriptJournal::read(settings)->entries.at(1).event->payload, "first");
+  journal.cancel({"sh record", nullptr, 1});
+  second.add(2, user_entry("second", 2));
+  second.set_owned(false);
+  EXPECT_EQ(ScriptJournal::read(settings)->entries.size(), 2U);
+}
+
 TEST_F(OpenJournal, IsCompactedWhileOneHandlerIsBehind) {
   journal.add(1, user_entry("waits", 1));
   for (std::uint64_t number = 2; number < 12; ++number) {
