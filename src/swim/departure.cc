@@ -135,8 +135,8 @@ void Departure::announce_if_others_leave(TimePoint now) {
 }
 
 void Departure::announce_to(TimePoint now, const IdentityRef& member) {
-  probes_.start(now, *this, member,
-                {.valid_for = 4 * context_.config.ack_timeout, .leave_by = by_});
+  const Duration wait = 4 * context_.config.ack_timeout + observed_.round_trip_to(member->name());
+  probes_.start(now, *this, member, {.valid_for = wait, .leave_by = by_});
 }
 
 // A member that has crashed must not delay the leave until its regular probe. So those that have

@@ -127,6 +127,30 @@ TEST_F(HealthyMembers, WithRoundTripsOfSixSecondsSurviveTheLossOfUdpAndKeepTheir
   }
 }
 
+TEST_F(HealthyMembers, ThatJoinWithoutUdpOverASlowLinkAreRemovedAtMostOnce) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    for (const auto& [one_way, deaths_max] : {std::pair{1500ms, 0}, std::pair{3000ms, 1}}) {
+      SCOPED_TRACE(testing::Message() << one_way << ", seed " << seed);
+      world = std::make_unique<World>(seed, WorldOptions{.members = 2});
+      world->loop().set_delay(World::endpoint_of(1), one_way);
+      between_all(&VirtualLoop::cut_datagrams);
+      world->start(0);
+      world->start(1);
+      world->join(1, 0);
+      world->run_for(3min);
+      EXPECT_LE(events(0, Kind::dead, 1), deaths_max);
+      EXPECT_TRUE(world->settled());
+    }
+  }
+}
+
+TEST_F(HealthyMembers, WithSlowRoundTripsHaveTheirLeaveAcknowledged) {
+  start({.members = 2});
+  world->loop().set_delay(World::endpoint_of(1), 1500ms);
+  world->run_for(1min);
+  EXPECT_TRUE(leaves_within(1, 5s));
+}
+
 // Suspicions come in bursts, so their rate needs many runs.
 TEST_F(HealthyMembers, WithSlowRoundTripsAreRarelySuspectedUnderLoss) {
   for (const Duration one_way : {750ms, 1500ms}) {

@@ -244,9 +244,15 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack&
   return true;
 }
 
-void Probes::on_opened(const Exchange& exchange) {
-  Probe* const probe = find(exchange.sequence);
-  if (probe != nullptr) probe->listens = true;
+void Probes::on_opened(TimePoint now, const Exchange& exchange) {
+  if (Probe* const probe = find(exchange.sequence)) {
+    probe->listens = true;
+    // Without UDP, this is the first sign of a slow member, one round trip before its ack.
+    const Duration took = now - probe->stream_at - probe->shifted;
+    const Duration known = observed_.history.round_trip(probe->target->name());
+    if (took > std::max(known, context_.config.indirect_ack_timeout))
+      measure(now, *probe, took, false);
+  }
   wire::Ping request = exchanges_.ping_for(exchange);
   request.session = exchange.owner_data;
   exchanges_.send(exchange.stream, request);
