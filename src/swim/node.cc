@@ -389,7 +389,7 @@ void Node::expect_streams(std::size_t unheard) { parts_->push_pull_server.expect
 
 void Node::on_stream_opened(TimePoint now, StreamId stream) {
   Parts& p = *parts_;
-  if (const Exchange* opened = p.exchanges.find(stream)) opened->owner->on_opened(now, *opened);
+  if (const Exchange* exchange = p.exchanges.find(stream)) exchange->owner->on_opened(*exchange);
   p.settle(now);
 }
 

@@ -129,7 +129,7 @@ TEST_F(HealthyMembers, WithRoundTripsOfSixSecondsSurviveTheLossOfUdpAndKeepTheir
 
 TEST_F(HealthyMembers, ThatJoinWithoutUdpOverASlowLinkAreRemovedAtMostOnce) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
-    for (const auto& [one_way, deaths_max] : {std::pair{1500ms, 0}, std::pair{3000ms, 1}}) {
+    for (const Duration one_way : {1500ms, 3000ms}) {
       SCOPED_TRACE(testing::Message() << one_way << ", seed " << seed);
       world = std::make_unique<World>(seed, WorldOptions{.members = 2});
       world->loop().set_delay(World::endpoint_of(1), one_way);
@@ -138,9 +138,21 @@ TEST_F(HealthyMembers, ThatJoinWithoutUdpOverASlowLinkAreRemovedAtMostOnce) {
       world->start(1);
       world->join(1, 0);
       world->run_for(3min);
-      EXPECT_LE(events(0, Kind::dead, 1), deaths_max);
+      EXPECT_LE(events(0, Kind::dead, 1), 1);
       EXPECT_TRUE(world->settled());
     }
+  }
+}
+
+// The TCP handshake that ends after the outage is late, but the member is not slow.
+TEST_F(HealthyMembers, AnOutageDoesNotDelayTheVerdictOnAPausedMember) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 2}, seed);
+    world->stall(1, 1min);
+    world->split(1);
+    world->run_for(3s);
+    world->heal();
+    EXPECT_LE(time_until_gone(1), 3s) << seed;
   }
 }
 

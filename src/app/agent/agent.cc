@@ -106,7 +106,8 @@ Result<void> Agent::start_log() {
   if (!opened) return opened.error();
   log_output_ = log_.subscribe(Log::Level::trace, [this, syslog = *opened](const Log::Line& line) {
     if (line.level < log_level_) return;
-    console_.log(line);
+    // A start that fails never releases the log, so warnings before the banner are not held.
+    console_.log(line, /*at_once=*/!server_ && line.level >= Log::Level::warn);
     if (syslog) syslog(line);
   });
   log_.info("agent: Serf agent starting");

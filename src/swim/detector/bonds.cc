@@ -112,7 +112,7 @@ std::vector<std::uint8_t> Bonds::describe_ends(StreamId stream) const {
   return bytes;
 }
 
-void Bonds::on_opened(TimePoint /*now*/, const Exchange& exchange) {
+void Bonds::on_opened(const Exchange& exchange) {
   const std::vector<std::uint8_t> ends = describe_ends(exchange.stream);
   wire::Ping ping = exchanges_.ping_for(exchange);
   ping.keep = 1;

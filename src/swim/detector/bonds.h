@@ -89,7 +89,7 @@ class Bonds final : private BondsParts, private StreamOwner {
     std::string holder;  // the name that the peer gave
     bool direct = false;
   };
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override {
     end(now, exchange, why);

@@ -71,7 +71,7 @@ class Responder final : private ResponderParts, private StreamOwner {
   };
   // A bond may end some milliseconds after its member's port is closed.
   static constexpr Duration ends_with_its_port = std::chrono::milliseconds{50};
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   // A stream for somebody else was refused: that is told at once, and so is a bond of ours that is
   // still open, since then the refusal may be a firewall's.

@@ -91,18 +91,15 @@ void Verdicts::conclude_dead(TimePoint now, MemberIndex member, Evidence evidenc
                     {Cause::suspicion, outcome.accuser, outcome.confirmations, evidence, local});
 }
 
-Duration Verdicts::shortest_silence(MemberIndex member) const {
-  const Config& config = context_.config;
-  Duration silence = suspicion_low(config, table_.size());
-  if (config.witness_timeout > Duration{0}) silence = std::min(silence, config.witness_timeout);
-  return silence + observed_.round_trip_to(table_[member].identity->name());
-}
-
 void Verdicts::on_heard(TimePoint now, MemberIndex member) {
-  if (!context_.config.private_checks) return;
+  const Config& config = context_.config;
+  if (!config.private_checks) return;
+  Duration memory = suspicion_low(config, table_.size());
+  if (config.witness_timeout > Duration{0}) memory = std::min(memory, config.witness_timeout);
+  memory += observed_.round_trip_to(table_[member].identity->name());
   std::erase_if(senders_,
                 [&](const Sender& one) { return one.member == member || one.heard_until <= now; });
-  senders_.push_back({member, now + shortest_silence(member)});
+  senders_.push_back({member, now + memory});
 }
 
 void Verdicts::expire_suspicions(TimePoint now) {
@@ -114,12 +111,8 @@ void Verdicts::expire_suspicions(TimePoint now) {
     const TimePoint limit =
         table_[*member].local ? never : outcome.start + claims_.usual_course(now, *member).high;
     const auto sender = std::ranges::find(senders_, *member, &Sender::member);
-    TimePoint until = sender != senders_.end() ? std::min(sender->heard_until, limit) : now;
-    // Its round trip may have been measured only after the suspicion began.
-    if (observed_.history.round_trip(table_[*member].identity->name()) > Duration{0})
-      until = std::max(until, outcome.start + shortest_silence(*member));
-    if (until > now) {
-      suspicions_.postpone(slot, until);
+    if (sender != senders_.end() && std::min(sender->heard_until, limit) > now) {
+      suspicions_.postpone(slot, std::min(sender->heard_until, limit));
       continue;
     }
     if (outcome.confirmations < outcome.wanted) {

@@ -51,7 +51,6 @@ class Verdicts : private VerdictsParts {
   void expire_suspicions(TimePoint now);
 
  private:
-  [[nodiscard]] Duration shortest_silence(MemberIndex member) const;  // before a verdict
   // A packet is no proof that its sender can be reached, so it only postpones the verdict.
   struct Sender {
     MemberIndex member;

@@ -196,7 +196,7 @@ void Replicator::on_request(TimePoint now, StreamId stream, const wire::Ping& pi
   exchanges_.send(stream, wire::Ack{.sequence = ping.sequence, .state_response = response});
 }
 
-void Replicator::on_opened(TimePoint /*now*/, const Exchange& exchange) {
+void Replicator::on_opened(const Exchange& exchange) {
   const LargeBytes request =
       wire::encoded_bytes(puller_.request_of(*puller_.find(exchange.stream)));
   exchanges_.send(exchange.stream,

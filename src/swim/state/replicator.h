@@ -64,7 +64,7 @@ class Replicator final : private ReplicatorParts,
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_timeout(TimePoint now, const Probe& probe) override;
   // The streams of Puller.
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
   void on_ping_answer(TimePoint now, MemberIndex member, bool has_state, Bytes payload);

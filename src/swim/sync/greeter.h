@@ -23,7 +23,7 @@ class Greeter final : private GreeterParts, private StreamOwner {
   }
 
  private:
-  void on_opened(TimePoint /*now*/, const Exchange& exchange) override {
+  void on_opened(const Exchange& exchange) override {
     exchanges_.send(exchange.stream, exchanges_.ping_for(exchange));
   }
   void on_reply(TimePoint now, const Exchange& exchange,

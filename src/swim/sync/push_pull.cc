@@ -33,7 +33,7 @@ void PushPull::open(TimePoint now, PushPullRequest request) {
   running_[stream.value()] = std::move(request);
 }
 
-void PushPull::on_opened(TimePoint /*now*/, const Exchange& exchange) {
+void PushPull::on_opened(const Exchange& exchange) {
   exchanges_.write(exchange.stream, encoder_.question(running_[exchange.stream.value()]));
 }
 

@@ -34,7 +34,7 @@ class PushPull final : private PushPullParts, private StreamOwner {
                       OperationId operation = 0);
 
  private:
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
   void open(TimePoint now, PushPullRequest request);

@@ -32,7 +32,7 @@ struct Exchange {
 class StreamOwner {
  public:
   // Writes the request.
-  virtual void on_opened(TimePoint now, const Exchange& exchange) = 0;
+  virtual void on_opened(const Exchange& exchange) = 0;
   // Must finish or keep the stream.
   virtual void on_reply(TimePoint now, const Exchange& exchange,
                         const wire::StreamMessage& reply) = 0;

@@ -143,9 +143,8 @@ void Probes::ping_by_stream(TimePoint now, Probe& probe) {
   if (probe.timeout_at <= now) return;
   probe.listens = false;
   probe.stream_at = std::min(probe.stream_at, now);
-  const Duration wait = std::min(probe.plan.valid_for, context_.config.stream_timeout);
-  const TimePoint deadline =
-      std::max(probe.timeout_at == never ? now : probe.timeout_at, probe.started + wait);
+  const TimePoint deadline = std::max(probe.timeout_at == never ? now : probe.timeout_at,
+                                      probe.started + probe.plan.valid_for);
   exchanges_.open(deadline, {.owner = this,
                              .peer = probe.target,
                              .sequence = probe.sequence,
@@ -244,15 +243,9 @@ bool Probes::on_nack(TimePoint now, const Endpoint& from, const wire::ProbeNack&
   return true;
 }
 
-void Probes::on_opened(TimePoint now, const Exchange& exchange) {
-  if (Probe* const probe = find(exchange.sequence)) {
-    probe->listens = true;
-    // Without UDP, this is the first sign of a slow member, one round trip before its ack.
-    const Duration took = now - probe->stream_at - probe->shifted;
-    const Duration known = observed_.history.round_trip(probe->target->name());
-    if (took > std::max(known, context_.config.indirect_ack_timeout))
-      measure(now, *probe, took, false);
-  }
+void Probes::on_opened(const Exchange& exchange) {
+  Probe* const probe = find(exchange.sequence);
+  if (probe != nullptr) probe->listens = true;
   wire::Ping request = exchanges_.ping_for(exchange);
   request.session = exchange.owner_data;
   exchanges_.send(exchange.stream, request);

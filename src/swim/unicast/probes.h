@@ -150,7 +150,7 @@ class Probes final : private ProbesParts, private StreamOwner {
 
  private:
   // TCP pings. Their owner_data is ProbePlan::session.
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
 

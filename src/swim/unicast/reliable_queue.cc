@@ -49,7 +49,7 @@ void ReliableQueue::open(TimePoint now, const Endpoint& to, const Message& messa
                   {.owner = this, .peer = message.peer, .to = to});
 }
 
-void ReliableQueue::on_opened(TimePoint /*now*/, const Exchange& exchange) {
+void ReliableQueue::on_opened(const Exchange& exchange) {
   const Message& message = backlogs_[exchange.to].messages.front();
   exchanges_.write(exchange.stream, message.bytes);
   // The peer closes once it has read an announcement. Only then may the message follow.

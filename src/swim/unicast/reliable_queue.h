@@ -39,7 +39,7 @@ class ReliableQueue final : private ReliableQueueParts, private StreamOwner {
     std::size_t bytes = 0;
   };
 
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
   void open(TimePoint now, const Endpoint& to, const Message& message);

@@ -58,7 +58,7 @@ void StreamFallback::ask(TimePoint now, const IdentityRef& who) {
   questions_.push_back({who->endpoint(), stream, now});
 }
 
-void StreamFallback::on_opened(TimePoint /*now*/, const Exchange& exchange) {
+void StreamFallback::on_opened(const Exchange& exchange) {
   wire::Ping ping = exchanges_.ping_for(exchange);
   ping.framing = 1;
   exchanges_.send(exchange.stream, ping);

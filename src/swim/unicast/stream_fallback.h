@@ -38,7 +38,7 @@ class StreamFallback final : private StreamFallbackParts, private StreamOwner, p
 
   void on_ack(TimePoint now, const Probe& probe, TimePoint arrived, Bytes payload) override;
   void on_timeout(TimePoint now, const Probe& probe) override;
-  void on_opened(TimePoint now, const Exchange& exchange) override;
+  void on_opened(const Exchange& exchange) override;
   void on_reply(TimePoint now, const Exchange& exchange, const wire::StreamMessage& reply) override;
   void on_closed(TimePoint now, const Exchange& exchange, const Error* why) override;
 

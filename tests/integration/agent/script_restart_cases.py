@@ -189,6 +189,7 @@ class ScriptRestart(unittest.TestCase):
             self.assertEqual(a.wait(), 1)
             self.assertIn("is no longer configured for 4 stored events", a.output())
             self.assertIn("was interrupted during 'user:1'", a.output())
+            self.assertNotIn("error joining", a.output())  # the last line says so
 
     def test_an_event_that_is_being_coalesced_is_stored(self):
         with with_scripts("user=cat >> seen", snapshot_path="snap", leave_on_terminate=False) as a:

@@ -6,7 +6,6 @@
 #include <array>
 #include <cstdlib>
 #include <format>
-#include <utility>
 
 #include "app/text/secrets.h"
 #include "app/text/text.h"
@@ -39,21 +38,19 @@ void Console::warn(std::string_view text) {
 }
 
 void Console::error(std::string_view text) {
-  if (held_ && !held_warnings_.empty()) out_.write(std::exchange(held_warnings_, {}));
   out_.write((journal_ ? "<3>==> " : "==> ") + without_secrets(escaped(text)) + "\n");
 }
 
 void Console::detail(std::string_view text) { out_.write("    " + escaped(text) + "\n"); }
 
-void Console::log(const Log::Line& line) {
+void Console::log(const Log::Line& line, bool at_once) {
   constexpr std::array priorities{7, 7, 6, 4, 3};
   const std::string text =
       journal_ ? std::format("<{}>[{}] {}\n", priorities.at(static_cast<std::size_t>(line.level)),
                              level_name(line.level), line.message())
                : "    " + line.text + "\n";
-  if (!held_) return out_.write(text);
+  if (!held_ || at_once) return out_.write(text);
   *held_ += text;
-  if (line.level >= Log::Level::warn) held_warnings_ += text;
   if (held_->size() > OutputQueue::Options{}.buffer_bytes / 2) release_log();
 }
 

@@ -20,14 +20,13 @@ class Console {
   void warn(std::string_view text);    // the same at warning level
   void error(std::string_view text);   // the same at error level
   void detail(std::string_view text);  // indented
-  // Buffered until release_log(), so that log lines do not interrupt the banner.
-  void log(const Log::Line& line);
+  // Unless `at_once`, buffered until release_log(), so that log lines do not interrupt the banner.
+  void log(const Log::Line& line, bool at_once = false);
   void release_log();
 
  private:
   bool journal_;
   std::optional<std::string> held_{std::in_place};
-  std::string held_warnings_;  // also shown if the start fails
   OutputQueue out_;
 };
 
