@@ -2,6 +2,7 @@
 
 import contextlib
 import fcntl
+import os
 import signal
 import socket
 import unittest
@@ -190,6 +191,19 @@ class ScriptRestart(unittest.TestCase):
             self.assertIn("is no longer configured for 4 stored events", a.output())
             self.assertIn("was interrupted during 'user:1'", a.output())
             self.assertNotIn("error joining", a.output())  # the last line says so
+
+    def test_empty_journals_of_another_user_do_not_stop_the_start(self):
+        a = self.enterContext(with_scripts(SLOW, QUICK, snapshot_path="snap"))
+        a.stop()
+        for file in (JOURNAL, "snap.instances"):
+            (a.folder / file).chmod(0)
+        if os.geteuid() == 0:
+            a.prefix = ["setpriv", "--bounding-set=-dac_override,-dac_read_search"]
+        a.start()
+        send(a, *"12345")
+        wait_for_lines(a, "quick", 5)
+        self.assertIn("done", a.read(JOURNAL))
+        self.assertNotIn("Cannot store", a.output())
 
     def test_an_event_that_is_being_coalesced_is_stored(self):
         with with_scripts("user=cat >> seen", snapshot_path="snap", leave_on_terminate=False) as a:

@@ -48,7 +48,11 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::
   };
   if (!S_ISREG(status.st_mode)) return refusal("it is not a regular file");
   const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
-  if (!file) return refusal(journal_errno());
+  if (!file) {
+    const std::string reason = journal_errno();
+    if (std::cmp_equal(status.st_size, encode_journal({}).size())) return DecodedJournal{};
+    return refusal(reason);
+  }
   const auto bytes = runtime::read_file(file.get(), std::numeric_limits<ssize_t>::max());
   if (!bytes) return refusal(bytes.error().detail);
   auto journal = decode_journal(*bytes);
@@ -65,6 +69,8 @@ void ScriptJournal::open(const Settings& settings, JournalEntries entries,
   if (path_.empty()) return;
   state_ = State::storing;
   entries_ = std::move(entries);
+  // read() accepts an unreadable file only if it has no entries, as after a trial run as root.
+  if (access(path_.c_str(), R_OK) != 0 && errno == EACCES) unlink(path_.c_str());
   if (!settings.event_handlers.empty() || access(path_.c_str(), F_OK) == 0) rewrite();
 }
 
