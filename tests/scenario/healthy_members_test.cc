@@ -212,6 +212,19 @@ TEST_F(HealthyMembers, APauseDoesNotDelayTheNextVerdict) {
   }
 }
 
+// The host is lost before a ping can show that its late acks were due to a pause.
+TEST_F(HealthyMembers, APauseIsNotDoubledLikeALastingRoundTrip) {
+  for (std::uint64_t seed = 1; seed <= seeds; ++seed) {
+    start({.members = 2}, seed);
+    world->stall(1, 4500ms);
+    world->run_for(4500ms);
+    world->cut(0, 1);
+    world->run_for(100ms);
+    world->lose_host(1);
+    EXPECT_LE(time_until_gone(1), 6s + 4500ms * 9 / 4) << seed;  // its patience and its timeout
+  }
+}
+
 // The acks that a resumed process sends at once look like slow round trips.
 TEST_F(HealthyMembers, LongPausesLeaveNoSlowRoundTripBehind) {
   for (std::uint64_t seed = 1; seed <= seeds; ++seed) {

@@ -57,6 +57,8 @@ void History::set_round_trip(TimePoint now, const IdentityRef& who, Duration rou
   Record& record = find_or_add(who, now - round_trip);
   record.is_direct = is_direct && round_trip > Duration{0};
   const Duration before = std::exchange(record.round_trip, round_trip);
+  if (before == Duration{0}) record.slow_since = now;
+  record.is_lasting = round_trip > Duration{0} && now - round_trip >= record.slow_since;
   // A process that was only paused answers the next ping promptly.
   if (before == Duration{0} && round_trip > before) ask_at(who->name(), now);
 }
@@ -89,6 +91,11 @@ Duration History::damped(TimePoint now, std::string_view name, Duration usual) c
 Duration History::round_trip(std::string_view name) const {
   const Record* const record = find(name);
   return record != nullptr ? record->round_trip : Duration{0};
+}
+
+Duration History::lasting_round_trip(std::string_view name) const {
+  const Record* const record = find(name);
+  return record != nullptr && record->is_lasting ? record->round_trip : Duration{0};
 }
 
 Duration History::patience(std::string_view name) const {

@@ -36,6 +36,8 @@ class History {
   // Scales the timeout `usual` by the member's flap penalty.
   [[nodiscard]] Duration damped(TimePoint now, std::string_view name, Duration usual) const;
   [[nodiscard]] Duration round_trip(std::string_view name) const;  // 0 unless the member is slow
+  // The same, but 0 until a ping that was sent after the first late ack is also answered late.
+  [[nodiscard]] Duration lasting_round_trip(std::string_view name) const;
   // How long to wait for a direct ack before checking the member; 0 unless it is expected to
   // be late. It probably waits in the queue of a slow link, which checks would keep full.
   [[nodiscard]] Duration patience(std::string_view name) const;
@@ -63,6 +65,8 @@ class History {
     TimePoint flapped_at{};
     Duration round_trip{};
     bool is_direct = false;  // that round trip
+    bool is_lasting = false;
+    TimePoint slow_since{};
     TimePoint ask_at = never;
     std::uint8_t queries_left = 0;
 

@@ -31,8 +31,8 @@ struct Observations {
   // probe needs two round trips, and has a lead of four ack timeouts.
   [[nodiscard]] Duration round_trip_to(std::string_view name) const {
     if (!context.config.adaptive_ack_timeout) return Duration{0};
-    const Duration slow = history.round_trip(name);
-    return std::max({round_trip, slow, 2 * slow - 4 * context.config.ack_timeout});
+    return std::max({round_trip, history.round_trip(name),
+                     2 * history.lasting_round_trip(name) - 4 * context.config.ack_timeout});
   }
   [[nodiscard]] Duration patience(const Identity& who) const {
     return context.config.private_checks ? history.patience(who.name()) : Duration{0};
