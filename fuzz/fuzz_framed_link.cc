@@ -92,7 +92,7 @@ extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size
         break;
       }
       case 4:
-        link.use_connection(member);
+        link.use_connection(member, std::chrono::seconds{number / 64});
         break;
       case 5: {
         const std::vector<std::uint8_t> bytes = input.run();
