@@ -7,9 +7,9 @@
 #include <algorithm>
 #include <string>
 
+#include "golden/encoded_message.h"
 #include "golden/fields.h"
 #include "golden/vectors.h"
-#include "support/encoded_message.h"
 #include "wire/lzw.h"
 #include "wire/packet_builder.h"
 

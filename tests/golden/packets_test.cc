@@ -5,9 +5,9 @@
 #include <vector>
 
 #include "base/reporter.h"
+#include "golden/encoded_message.h"
 #include "golden/fields.h"
 #include "golden/vectors.h"
-#include "support/encoded_message.h"
 #include "wire/lzw.h"
 #include "wire/packet_builder.h"
 #include "wire/walk.h"

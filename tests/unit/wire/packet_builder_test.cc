@@ -2,8 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include "golden/encoded_message.h"
 #include "octets.h"
-#include "support/encoded_message.h"
 
 namespace gossipod::wire {
 namespace {
