@@ -24,6 +24,7 @@ constexpr unsigned journal_mode = 0600;  // it holds payloads
 constexpr std::size_t journal_compacted_from = 1 << 20;
 constexpr std::chrono::seconds journal_retry_interval{5};
 
+std::size_t header_bytes() { return encode_journal({}).size(); }
 std::string journal_errno() { return std::generic_category().message(errno); }
 
 // A running agent has a write lock on its journal. It is independent of lock_file().
@@ -50,7 +51,7 @@ Result<DecodedJournal> ScriptJournal::read(const Settings& settings, const std::
   const runtime::Fd file{::open(path.c_str(), O_RDONLY | O_CLOEXEC)};
   if (!file) {
     const std::string reason = journal_errno();
-    if (std::cmp_equal(status.st_size, encode_journal({}).size())) return DecodedJournal{};
+    if (std::cmp_equal(status.st_size, header_bytes())) return DecodedJournal{};
     return refusal(reason);
   }
   const auto bytes = runtime::read_file(file.get(), std::numeric_limits<ssize_t>::max());
@@ -125,10 +126,9 @@ void ScriptJournal::append(const std::string& records) {
   }
   bytes_ += records.size();
   if (bytes_ > std::max(journal_compacted_from, 2 * rewritten_bytes_)) return rewrite();
-  const std::size_t header_bytes = encode_journal({}).size();
-  if (entries_.empty()) bytes_ = rewritten_bytes_ = header_bytes;
+  if (entries_.empty()) bytes_ = rewritten_bytes_ = header_bytes();
   const bool written = entries_.empty()
-                           ? ftruncate(file_.get(), static_cast<off_t>(header_bytes)) == 0
+                           ? ftruncate(file_.get(), static_cast<off_t>(header_bytes())) == 0
                            : runtime::write_whole(file_.get(), records);
   if (!written) fail(journal_errno());
 }
@@ -144,7 +144,7 @@ void ScriptJournal::rewrite() {
   file_ = {};
   struct stat other{};
   const bool has_others_events = state_ == State::waiting && stat(path_.c_str(), &other) == 0 &&
-                                 std::cmp_greater(other.st_size, encode_journal({}).size());
+                                 std::cmp_greater(other.st_size, header_bytes());
   if (has_others_events || is_in_use(path_)) {
     if (std::exchange(state_, State::waiting) == State::waiting) return;
     return log_.warn(std::format("agent: Another agent uses '{}', so this one does not", path_));
